@@ -22,6 +22,8 @@
     <!-- Do not wait for other nodes at the start; they can join later. -->
     <property name="hazelcast.wait.seconds.before.join">0</property>
     <property name="hazelcast.tcp.join.port.try.count">1</property>
+    <!-- A new node would wait two minutes for a member that it cannot reach. -->
+    <property name="hazelcast.connect.all.wait.seconds">10</property>
     <!-- A node counts as dead after ten seconds of silence, or after a reset connection and three failed reconnects. -->
     <property name="hazelcast.heartbeat.interval.seconds">1</property>
     <property name="hazelcast.max.no.heartbeat.seconds">10</property>

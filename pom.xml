@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>jar</packaging>
   <name>Holdfast</name>
   <description>A remote shared-object host: multiprocessing.Manager rebuilt on Java and Vert.x</description>
@@ -20,11 +20,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <vertx.version>5.0.8</vertx.version>
-    <netty.version>4.2.10.Final</netty.version>
-    <jackson.version>2.20.1</jackson.version>
+    <vertx.version>5.2.3</vertx.version>
     <!-- the launcher builds to another name, then replaces the jar atomically -->
     <run.jar>${project.build.directory}/holdfast-run.jar</run.jar>
+    <documented.sources>${project.build.directory}/documented-sources</documented.sources>
     <image.architecture>amd64</image.architecture>
     <ratis.version>3.3.0</ratis.version>
     <junit.version>5.13.4</junit.version>
@@ -44,9 +43,18 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
+        <!-- for tests -->
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>1.68.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- also decides the versions of Netty and Jackson: applications get those of their Vert.x -->
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-stack-depchain</artifactId>
+        <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -61,23 +69,19 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
-      <version>${vertx.version}</version>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-tcp-eventbus-bridge</artifactId>
-      <version>${vertx.version}</version>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
-      <version>${vertx.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
-      <version>${vertx.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -118,12 +122,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-grpc</artifactId>
-      <version>${ratis.version}</version>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <!-- Ratis does not start without an implementation of its metrics -->
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
@@ -134,19 +132,16 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
-      <version>${netty.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
-      <version>${netty.version}</version>
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
-      <version>${netty.version}</version>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
     </dependency>
@@ -157,6 +152,20 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- Only for the cron expressions of schedules -->
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <version>9.2.1</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- marks what is not the API -->
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>26.1.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
       <version>2.0.17</version>
@@ -165,7 +174,6 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>1.5.21</version>
-      <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
 
@@ -198,7 +206,22 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-junit5</artifactId>
-      <version>${vertx.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-opentelemetry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.27.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -272,7 +295,8 @@
           <!-- operation and option names are read from parameter names -->
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
+            <!-- not "path": it reads what libraries say of others; not "try": a lock may be a resource only to be closed -->
+            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path,-try</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -282,13 +306,33 @@
         <version>3.3.1</version>
       </plugin>
       <plugin>
+        <!-- .ci/lint names the files -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>12.3.1</version>
+          </dependency>
+        </dependencies>
+        <configuration>
+          <configLocation>.ci/checkstyle.xml</configLocation>
+          <includeTestSourceDirectory>true</includeTestSourceDirectory>
+          <includeResources>false</includeResources>
+          <includeTestResources>false</includeTestResources>
+          <violationSeverity>warning</violationSeverity>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
-          <!-- many tests wait for disks, processes and timers: two at a time keep two processors busy -->
-          <forkCount>2</forkCount>
+          <!-- many tests wait for disks, processes and timers: three at a time keep two processors busy -->
+          <forkCount>3</forkCount>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -298,8 +342,8 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
-          <!-- many tests wait for disks, processes and timers: two at a time keep two processors busy -->
-          <forkCount>2</forkCount>
+          <!-- many tests wait for disks, processes and timers: three at a time keep two processors busy -->
+          <forkCount>3</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <holdfast.jar>${run.jar}</holdfast.jar>
@@ -315,9 +359,47 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>documented-sources</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>src/assembly/DocumentedSources.java</argument>
+                <argument>${project.build.sourceDirectory}</argument>
+                <argument>${documented.sources}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
+        <executions>
+          <execution>
+            <!-- IDEs show the Javadoc of these -->
+            <id>sources</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>sources</classifier>
+              <classesDirectory>${documented.sources}</classesDirectory>
+            </configuration>
+          </execution>
+        </executions>
         <configuration>
           <archive>
             <manifest>
@@ -402,27 +484,17 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Prelease package also makes the jars of sources and Javadoc that a release has -->
+      <!-- mvn -Prelease package also makes the jar of Javadoc that a release has -->
       <id>release</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
+              <sourcepath>${documented.sources}</sourcepath>
+              <excludePackageNames>io.holdfast.cli:io.holdfast.demo:io.holdfast.pickle</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
@@ -449,7 +521,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>runtime</id>

@@ -18,6 +18,9 @@
   <!-- The command also reports why a node cannot join its cluster, with the address. -->
   <logger name="com.hazelcast.instance.AddressPicker" level="OFF"/>
   <logger name="io.vertx.core.impl.VertxImpl" level="OFF"/>
+  <!-- Holdfast itself says in one line that another host has gone. -->
+  <logger name="io.vertx.core.eventbus.impl.clustered.ClusteredEventBus" level="OFF"/>
+  <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <!-- Holdfast itself reports problems of the journal, and says what to do. -->
   <logger name="org.apache.ratis" level="OFF"/>
   <!-- When a server stops, Vert.x ends its event loops before it closes the listening socket. Clients that connect in

@@ -7,8 +7,10 @@ export * from './types.js';
 export type Integer = number | bigint;
 
 export interface ConnectOptions {
-  /** The host's shared key, or that of the user. `holdfast serve` writes it to data/authkey. */
-  key: string | Uint8Array;
+  /** The host's shared key, or that of the user. Line ends around it are not part of it. */
+  key?: string | Uint8Array;
+  /** The file with the key, if there is no `key`. `holdfast serve` writes it to data/authkey. */
+  keyFile?: string | URL;
   /** The user to connect as; by default the client has the shared key. */
   user?: string;
   /** For a connection over TLS: what Node's tls.connect takes, such as `ca`. */
@@ -20,9 +22,11 @@ export interface ConnectOptions {
   lease?: number;
   /**
    * How long calls wait while no host can be reached, in milliseconds. Then they fail with Unavailable, or with Unknown
-   * if they may have run. The default is 30,000.
+   * if they may have run. If the client holds a lock, they wait for the lease at most. The default is 30,000.
    */
   patience?: number;
+  /** Adds the W3C trace context of the calling code to the headers, for each call. */
+  trace?: (headers: Record<string, string>) => void;
 }
 
 /**
@@ -52,15 +56,27 @@ export interface Holdfast extends Types {
    */
   object<T = HostedObject>(type: string, name: string, options?: object): T & SharedObject;
   object<T = HostedObject>(type: string, options?: object): T & SharedObject;
-  /** The object that has this name now. Rejects with NoSuchObject if there is none. */
+  /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
-  /** The object that a reference names. */
+  /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
   at<T = HostedObject>(reference: Reference): T & SharedObject;
+  /**
+   * Runs up to 1,000 calls of several objects as one: either all take effect or none, and nobody sees a part of it. The
+   * function must not await the calls that it makes, but can pass their promises to later ones. Returns their results.
+   */
+  batch(record: (together: Together) => void): Promise<any[]>;
   /**
    * Ends the session: the host releases the locks that its proxies hold, and cancels their waiting calls. Later calls
    * reject with Unavailable.
    */
   close(): Promise<void>;
+}
+
+/** Gives an object for a batch: its calls become parts of the batch. */
+export interface Together {
+  <T extends SharedObject>(object: T): T;
+  /** Requires something of a result. If it is not so, the batch changes nothing and rejects. Returns the result. */
+  must<R>(result: Promise<R>, be: '==' | '!=' | '<' | '<=' | '>' | '>=', value: unknown): Promise<R>;
 }
 
 /** An object of a class that TypeScript knows nothing of. */
@@ -77,8 +93,13 @@ export interface Terms {
    * already keeps its answer.
    */
   signal?: AbortSignal;
-  /** Refuses the calls with StaleToken when a later holder of the lock has called the object in the same way. */
-  guard?: { lock: string; token: number };
+  /**
+   * Refuses the calls with StaleToken when a later holder of the lock has called the object in the same way. If the
+   * guard is a Hold, they reject with the reason of its signal once that is aborted.
+   */
+  guard?: { lock: string; token: number; signal?: AbortSignal };
+  /** With true, the proxy means the present object alone, not the next one of its name. */
+  pinned?: boolean;
 }
 
 /** What every object can do. Each proxy is a holder of its own: two proxies of one lock exclude each other. */
@@ -102,7 +123,8 @@ export interface SharedObject {
   batch(record: (calls: this) => void): Promise<any[]>;
   /**
    * The changes of the object, from this one on. The first is its present state, unless `from` is the number of a
-   * change that the host still has. Skips and repeats nothing when the connection breaks.
+   * change that the host still has. Skips and repeats nothing when the connection breaks. If the object was gone after
+   * an interruption, a proxy by name goes on at the next one, and tells its incarnation and state.
    */
   watch(from?: number): AsyncGenerator<Change, never>;
 }
@@ -110,7 +132,7 @@ export interface SharedObject {
 export type Change =
   | { number: number; fact: string; parts: any }
   /** The facts that give the state after the change of that number; null if they are too large. */
-  | { number: number; state: { fact: string; parts: any }[] | null };
+  | { number: number; state: { fact: string; parts: any }[] | null; incarnation?: number };
 
 /** A lock while it is held. Pass it as `guard` to the objects that the lock protects. */
 export interface Hold {

@@ -455,6 +455,34 @@ export interface SharedLatch extends SharedObject {
   countDown(n?: Integer): Promise<number>;
 }
 
+export interface LimiterOptions extends CommonOptions {
+  limit: Integer;
+  per_ms?: Integer;
+}
+
+/**
+ * Limits how often all callers together do something: however a window of per_ms milliseconds is placed, at most
+ * limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, 1 ms to 30 days. Nobody gives a
+ * permit back: it counts for per_ms and up to one hundredth longer, and after a restart of the host for this time
+ * again. Waiting callers are served in order of arrival.
+ */
+export interface SharedLimiter extends SharedObject {
+  /**
+   * Takes permits, all or none. Waits until there are enough. Returns true, or false if the wait ends first. Fails
+   * with BadArguments for more permits than limit.
+   */
+  acquire(permits?: Integer, wait?: number | null): Promise<boolean>;
+
+  /** Returns how many permits there are now. */
+  available(): Promise<number>;
+
+  /**
+   * Takes permits without waiting, all or none. Returns whether they were acquired, and if not, after how many
+   * milliseconds there may be enough. Callers that wait in acquire come first.
+   */
+  tryAcquire(permits?: Integer): Promise<{ acquired: boolean; retry_after_ms: number }>;
+}
+
 /**
  * A list with every operation of Python's, with negative indexes and slices. 1, 1.0 and true are equal. At most
  * 10,000,000 items; more fail with TooLarge.
@@ -728,7 +756,7 @@ export interface PoolOptions extends CommonOptions {
  * takes calls in a loop. Callers wait for the answer. Options: calls, how many calls may be unanswered at the same
  * time; bytes, how many bytes their arguments may take together, roughly; workers, how many workers may be
  * attached; patience_ms, how long calls wait for another worker when the last one that offered what they need is
- * gone. A pool lives in memory.
+ * gone. A pool lives in memory; a cluster keeps which workers are attached.
  */
 export interface SharedPool<V = any> extends SharedObject {
   /**
@@ -757,6 +785,13 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   invoke(object: string, method: string, args?: readonly V[], named?: object): Promise<{ result: V; object: { id:
       string; typeid: string; methods: string[] } | null }>;
+
+  /**
+   * Lets a worker leave: it gets no more calls, and its objects are gone for everybody. Waits until it has
+   * answered the calls that it runs. Returns true then; false if the wait ends first. Fails with ObjectGone if the
+   * worker is not attached.
+   */
+  leave(worker: string, wait?: number | null): Promise<boolean>;
 
   /**
    * Waits until a worker is lost, and its objects with it. Returns true if it is; false if the wait ends first.
@@ -788,12 +823,13 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   take(worker: string, done?: readonly ({ id: Integer; result: V; error: { type: string; message: string; arguments:
       readonly V[] | null; stack: string | null; instance: V | null } | null; object: { id: string; typeid: string;
-      methods: readonly string[] } | null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type:
-      'call_function'; id: number; function: string; args: V[]; named: any; attempt: number; timeout: number | null } |
-      { type: 'run_code'; id: number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | {
-      type: 'make_object'; id: number; typeid: string; args: V[]; named: any; timeout: number | null } | { type:
-      'call_method'; id: number; object: string; method: string; args: V[]; named: any; timeout: number | null } | {
-      type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      methods: readonly string[] } | null; unstarted: boolean | null })[], most?: Integer, wait?: number | null,
+      thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named: any; attempt:
+      number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any; attempt:
+      number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named: any;
+      timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[]; named:
+      any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
+      })[]>;
 }
 
 export interface QueueOptions extends CommonOptions {
@@ -931,8 +967,23 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   putMany(items: readonly V[], wait?: number | null, delayMs?: Integer): Promise<void>;
 
+  /**
+   * Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all fit.
+   * Returns the keys of the items that were not added. Otherwise as put_many and put_unique.
+   */
+  putManyUnique(items: readonly V[], keys: readonly string[], wait?: number | null, delayMs?: Integer, keepKeyMs?:
+      Integer): Promise<string[]>;
+
   /** Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does. */
   putNowait(item: V): Promise<void>;
+
+  /**
+   * Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
+   * it was added. With keep_key_ms, up to 365 days, the key stays taken for this time after the item was taken for
+   * good or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000
+   * characters. Otherwise as put.
+   */
+  putUnique(item: V, key: string, wait?: number | null, delayMs?: Integer, keepKeyMs?: Integer): Promise<boolean>;
 
   /**
    * Puts a leased item back at the front, or after delay_ms where an item put at that moment would be. Fails with
@@ -942,16 +993,22 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
 
   /**
    * Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none has
-   * this id, and otherwise as put_nowait does.
+   * this id, ValueError if its key is taken again, and otherwise as put_nowait does.
    */
   requeueDeadLetter(id: Integer): Promise<void>;
 
   /**
    * Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-   * many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the queue is shut
-   * down.
+   * many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+   * with ShutDown once the queue is shut down.
    */
   requeueDeadLetters(most?: Integer): Promise<number>;
+
+  /**
+   * Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
+   * does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session.
+   */
+  setAside(): Promise<boolean>;
 
   /**
    * Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -976,6 +1033,13 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * dead letter and a shutdown for the items they remove. Fails with ValueError if every item put is already done.
    */
   taskDone(): Promise<void>;
+
+  /**
+   * Returns the W3C trace context of the call that put a leased item, so that its work can be part of that trace:
+   * traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. The queue
+   * remembers the contexts of its latest 10,000 traced items, in memory.
+   */
+  traceOf(id: Integer): Promise<any>;
 }
 
 export interface RlockOptions extends CommonOptions {
@@ -1061,6 +1125,68 @@ export interface SharedRwlock extends SharedObject, ReadersAndWriter {
 
   /** Returns true if somebody writes. */
   writing(): Promise<boolean>;
+}
+
+/**
+ * Calls other objects at a time, after a delay, or again and again. Each job has a name, so any number of programs
+ * can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
+ * "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is
+ * one call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its
+ * object. A job never runs twice at the same time. A call that has no answer after a minute fails. Times are those
+ * of the host's clock.
+ */
+export interface SharedSchedule extends SharedObject {
+  /**
+   * Makes the call once, delay_ms from now, at most 10 years. Returns false and changes nothing if a job with this
+   * name waits to make the same call once. Otherwise as at.
+   */
+  after(name: string, delayMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+
+  /**
+   * Makes the call once, at a time in milliseconds since 1970; at once if that has passed. The job is forgotten
+   * when it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns
+   * false and changes nothing if the same job waits already; another job with this name is replaced.
+   */
+  at(name: string, timeMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+
+  /**
+   * Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
+   * month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
+   * runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as
+   * if the clocks had not changed. Otherwise as every.
+   */
+  cron(name: string, expression: string, call: { object: string; op: string; args: unknown }, zone?: string,
+      missed?: 'once' | 'all' | 'skip'): Promise<boolean>;
+
+  /**
+   * Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed, the
+   * job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
+   * Returns false and changes nothing if the same job exists already; another job with this name is replaced.
+   */
+  every(name: string, everyMs: Integer, call: { object: string; op: string; args: unknown }, missed?: 'once' | 'all'
+      | 'skip'): Promise<boolean>;
+
+  /**
+   * Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
+   * it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
+   * name.
+   */
+  job(name: string): Promise<{ name: string; call: { object: string; op: string; args: any }; when: string; next_ms:
+      number | null; running: boolean; runs: number; last_ms: number | null; error: string | null }>;
+
+  /**
+   * Returns the jobs whose names come after the given one, sorted by name. Returns at most 10,000, and fewer if
+   * they are large: go on after the last name.
+   */
+  jobs(after?: string, most?: Integer): Promise<({ name: string; call: { object: string; op: string; args: any };
+      when: string; next_ms: number | null; running: boolean; runs: number; last_ms: number | null; error: string | null
+      })[]>;
+
+  /** Removes a job. A call that it makes now goes on. Returns false if there is no job with this name. */
+  remove(name: string): Promise<boolean>;
+
+  /** Returns the number of jobs. */
+  size(): Promise<number>;
 }
 
 export interface SemaphoreOptions extends CommonOptions {
@@ -1346,6 +1472,17 @@ export interface Host {
   backupRead(id: string, from: Integer): Promise<Uint8Array>;
 
   /**
+   * Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take effect
+   * or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls
+   * are its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first
+   * argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a
+   * batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.
+   */
+  batch(calls: readonly ({ object: string; op: string; args: unknown; use: readonly ({ argument: Integer; result:
+      Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null })[]):
+      Promise<any[]>;
+
+  /**
    * Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
    * with 'prefix', or whose id it is, and that come after 'after'. Clients choose their names themselves.
    */
@@ -1409,7 +1546,15 @@ export interface Host {
       language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number; silent_ms:
       number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string; address:
       string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms:
-      number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number } }>;
+      number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string;
+      objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: { used:
+      number; limit: number | null } })[] }>;
+
+  /**
+   * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
+   * settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong.
+   */
+  reload(): Promise<string[]>;
 
   /**
    * Returns the metrics of this node since its start: for each operation of each type the calls, failures, waiting
@@ -1457,6 +1602,8 @@ export interface Types {
   joinableQueue<V = any>(options?: JoinableQueueOptions): SharedJoinableQueue<V>;
   latch(name: string, options?: LatchOptions): SharedLatch;
   latch(options?: LatchOptions): SharedLatch;
+  limiter(name: string, options: LimiterOptions): SharedLimiter;
+  limiter(options: LimiterOptions): SharedLimiter;
   list<V = any>(name: string, options?: CommonOptions): SharedList<V>;
   list<V = any>(options?: CommonOptions): SharedList<V>;
   lock(name: string, options?: LockOptions): SharedLock;
@@ -1471,6 +1618,8 @@ export interface Types {
   rlock(options?: RlockOptions): SharedRlock;
   rwlock(name: string, options?: CommonOptions): SharedRwlock;
   rwlock(options?: CommonOptions): SharedRwlock;
+  schedule(name: string, options?: CommonOptions): SharedSchedule;
+  schedule(options?: CommonOptions): SharedSchedule;
   semaphore(name: string, options?: SemaphoreOptions): SharedSemaphore;
   semaphore(options?: SemaphoreOptions): SharedSemaphore;
   set<V = any>(name: string, options?: CommonOptions): SharedSet<V>;

@@ -23,6 +23,9 @@ SHAPES = {  # the dicts that operations return
     ("token", "lease_ms", "waited_ms"): "Hold",
     ("id", "item", "count", "lease_ms"): "Delivery",
     ("id", "item", "count", "reason"): "DeadLetter",
+    ("acquired", "retry_after_ms"): "Attempt",
+    ("object", "op", "args"): "ObjectCall",
+    ("name", "call", "when", "next_ms", "running", "runs", "last_ms", "error"): "ScheduledJob",
     ("first", "messages", "next"): "Messages",
     ("oldest", "next"): "MessageRange",
     ("name", "type", "incarnation", "created"): "Created",
@@ -140,6 +143,8 @@ def class_of(name, described, base, operations, taken, awaitable):
     names = {identifier(each["name"]) for each in operations}
     for operation in operations:
         result = annotation(operation["result"])
+        if awaitable:
+            result = result.replace("Hold", "Held")
         result = "Answer[%s]" % result if awaitable else result
         own = identifier(operation["name"])
         if own not in taken:
@@ -158,8 +163,14 @@ def written(types, awaitable):
     yield '# mypy: disable-error-code="no-any-return"'
     yield "from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, TypeVar"
     yield ""
-    yield "from .aio_proxy import Answer, Proxy" if awaitable else "from .proxy import Proxy"
-    yield "from .results import Created, DeadLetter, Delivery, Hold, MessageRange, Messages"
+    if awaitable:
+        yield "from .aio_holds import Held"
+        yield "from .aio_proxy import Answer, Proxy"
+    else:
+        yield "from .proxy import Proxy"
+    hold = "" if awaitable else "Hold, "
+    yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
+    yield "                      ScheduledJob)"
     yield "from .times import in_ms"
     yield ""
     yield 'K = TypeVar("K")'

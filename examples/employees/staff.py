@@ -8,10 +8,10 @@ class NoBudget(Exception):
 class Employee:
     """Somebody who works here."""
 
-    def __init__(self, name, salary):
+    def __init__(self, name: str, salary: float) -> None:
         self.name, self.salary = name, salary
 
-    def raise_salary(self, percent):
+    def raise_salary(self, percent: float) -> float:
         """Raises the salary, and returns the new one."""
         if percent > 50:
             raise NoBudget("%d %% is too much for %s" % (percent, self.name))
@@ -19,6 +19,6 @@ class Employee:
         return self.salary
 
 
-def score(row):
+def score(row: "list[int]") -> int:
     """Returns the points of a row."""
     return sum(row)

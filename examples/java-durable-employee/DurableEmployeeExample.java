@@ -1,8 +1,6 @@
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.object.ObjectType;
@@ -36,11 +34,8 @@ public class DurableEmployeeExample {
   }
 
   public static void main(String[] args) {
-    Path directory = Path.of("employee-journal");
-    RaftJournal journal = RaftJournal.open(new JournalOptions(directory),
-        RaftJournal.Surroundings.of(directory, Runnable::run, progress -> { }));
     Vertx vertx = Vertx.vertx();
-    Host.start(vertx, new HostOptions().setJournal(journal)
+    Host.start(vertx, new HostOptions().setData(Path.of("employee-journal"))
             .addType(ObjectType.ofPlainClass("employee", Employee.class, Set.of())))
         .compose(host -> host.create("employee", "bob", DictValue.of()) // creates it in the first run only
             .compose(there -> SharedObjects.connect(vertx))

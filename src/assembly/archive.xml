@@ -23,14 +23,19 @@
       <includes>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
         <include>cluster.xml</include>
+        <include>clients/**</include>
         <include>conf/**</include>
         <include>docs/**</include>
         <include>examples/**</include>
       </includes>
       <excludes>
         <exclude>**/__pycache__/**</exclude>
+        <exclude>**/node_modules/**</exclude>
+        <exclude>clients/*/test/**</exclude>
+        <exclude>clients/*/tests/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

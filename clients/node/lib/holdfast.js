@@ -1,11 +1,14 @@
 'use strict';
+const { readFile } = require('node:fs/promises');
 const net = require('node:net');
 const { inspect } = require('node:util');
+const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { Session } = require('./session.js');
 const { Caller, Target } = require('./shared-object.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
+const { together } = require('./together.js');
 const { Reference } = require('./values.js');
 
 const DEFAULT_PORT = 7870;
@@ -28,14 +31,33 @@ function milliseconds(name, value) {
   throw new TypeError(`'${name}' is a whole number of milliseconds from 0 to ${LONGEST_MS}, not ${inspect(value)}`);
 }
 
+function referenceTo({ name, type, incarnation }) {
+  return new Reference(name, type, incarnation);
+}
+
+/** Line ends and a byte order mark around a key are not part of it: they come from the file that it was in. */
+function keyOf(given) {
+  const isLineEnd = (byte) => byte === 10 || byte === 13;
+  let from = given.indexOf('\ufeff') === 0 ? 3 : 0;
+  let to = given.length;
+  while (from < to && isLineEnd(given[from])) from++;
+  while (from < to && isLineEnd(given[to - 1])) to--;
+  return given.subarray(from, to);
+}
+
 /** Opens a session at the first of the hosts that answers. */
-async function openSession(addresses, { key, user, tls, lease = DEFAULT_LEASE_MS, patience = DEFAULT_PATIENCE_MS }) {
+async function openSession(addresses, options) {
+  const { user, tls, keyFile, lease = DEFAULT_LEASE_MS, patience = DEFAULT_PATIENCE_MS } = options;
   const places = String(addresses).split(',').map((each) => placeOf(each.trim()));
-  if ((typeof key !== 'string' && !(key instanceof Uint8Array)) || key.length === 0) {
+  const given = options.key === undefined && keyFile !== undefined ? await readFile(keyFile) : options.key;
+  const givenKey = typeof given === 'string' || given instanceof Uint8Array ? Buffer.from(given) : Buffer.alloc(0);
+  const key = keyOf(givenKey);
+  if (key.length === 0) {
     throw new TypeError("the option 'key' is missing: text or bytes; 'holdfast serve' writes it to data/authkey");
   }
   return new Session(places, {
-    key, user, tls, lease: milliseconds('lease', lease), patience: milliseconds('patience', patience),
+    key, givenKey, user, tls, lease: milliseconds('lease', lease), patience: milliseconds('patience', patience),
+    trace: options.trace,
   }).open();
 }
 
@@ -57,21 +79,30 @@ class Holdfast {
   /** An object of any type or offered class: it is made when it is first used, unless there is one with that name. */
   object(type, name, options) {
     if (typeof name === 'object' && options === undefined) return this.object(type, undefined, name);
-    return this.#proxy(type, new Target(async () => {
-      const made = await this.host.create(type, name, options);
-      return new Reference(made.name, made.type, made.incarnation);
-    }));
+    const isByName = name !== undefined && name !== null;
+    return this.#proxy(type, new Target(async () => referenceTo(await this.host.create(type, name, options)),
+      { isByName }));
   }
 
-  /** The object that has this name. */
+  /** The object that has this name, and later the next one. */
   async find(name) {
-    const found = await this.host.find(name);
-    return this.at(new Reference(found.name, found.type, found.incarnation));
+    const reference = referenceTo(await this.host.find(name));
+    const { type } = reference;
+    return this.#proxy(type, new Target(async () => {
+      const next = referenceTo(await this.host.find(name));
+      if (next.type === type) return next;
+      throw new errors.WrongType(`'${name}' is a ${next.type} now, not a ${type}; find it again`);
+    }, { reference, isByName: true }));
   }
 
-  /** The object that a reference names. */
+  /** The object that a reference names, and never another one. */
   at(reference) {
-    return this.#proxy(reference.type, new Target(undefined, reference));
+    return this.#proxy(reference.type, new Target(undefined, { reference }));
+  }
+
+  /** Runs the calls that `record` makes as one: all take effect, or none. It gets a function for the objects. */
+  batch(record) {
+    return together(this.host, record);
   }
 
   /** Each proxy is a holder of its own: two proxies of one lock exclude each other. */

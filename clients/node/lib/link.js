@@ -93,7 +93,7 @@ class Link {
     this.provedMs = performance.now();
     const welcome = await this.#ask('prove', {
       op: 'prove', nonce: nonce.toString('base64'), proof: proof(key, 'holdfast client 1').toString('base64'),
-      lease, idle: SILENCE_MS, user,
+      lease, idle: SILENCE_MS, user, confirms: true,
       name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node',
       resume: before && {
         session: before.session,

@@ -12,7 +12,7 @@ const LONGEST_TICK_MS = 100;
 const LONGEST_PING_MS = 5_000;
 const FIRST_RETRY_MS = 20;
 const LONGEST_RETRY_MS = 2_000;
-const GOODBYE = frame('holdfast.auth', 'close', '{"op":"close"}');
+const REPEAT_MS = 100; // until a call that was refused is sent again
 const SAYS_NOTHING_OF_EARLIER = new Set(['Unavailable', 'Denied', 'ObjectGone', 'NoSuchObject']);
 
 /**
@@ -31,8 +31,9 @@ class Session {
   #life;
   #numbers = new CallNumbers();
   #sent = new Map(); // calls without an answer, by number
+  #receipts = []; // the numbers of answers that the program has, as far as the host may not know, and when it was told
   #waiting = new Set(); // calls that were not sent yet, the oldest first
-  #holds = false; // whether the session may hold a lock or something else
+  #holds = false; // whether the session holds a lock or something else
   #inDoubt = false; // whether users were told that it is lost
   #mostCalls;
   #trouble; // why there is no connection
@@ -41,8 +42,10 @@ class Session {
   #lastTickMs;
   #lastHeardMs;
   #ticker;
+  #goodbye; // tells what the program had received when the session was lost or closed
   #closing; // a promise
   #finish; // completes it
+  #isClosed = false; // it is complete
   #dismissed = false; // the host has ended the session, as asked
   #wake = () => {}; // ends the pause before the next attempt to connect
 
@@ -62,6 +65,12 @@ class Session {
         this.#adopt(await this.#connect());
         break;
       } catch (refused) {
+        const { key, givenKey } = this.#options;
+        if (refused.code === 'Denied' && givenKey.length > key.length) { // the host may have the key with its line end
+          this.#options = { ...this.#options, key: givenKey };
+          tried--;
+          continue;
+        }
         this.#nextPlace();
         if (refused.code === 'Denied' || tried === this.#places.length) throw refused;
       }
@@ -92,8 +101,12 @@ class Session {
     this.#mostCalls = link.welcome.calls - 1; // beyond its limit the host would not read a cancel
     this.#pings = [];
     this.#lastPingMs = this.#lastTickMs = this.#lastHeardMs = performance.now();
+    if (link.welcome.resumed) this.#repeatReceipts(link);
+    else this.#receipts = [];
     for (const call of this.#sent.values()) {
-      call.repeated = link.welcome.cluster; // another host has run it, perhaps
+      if (call.returns) continue; // it was answered, and its answer is on its way back
+      call.repeatedMs ??= performance.now();
+      call.moved = link.welcome.cluster; // another host has run it, perhaps
       this.#transmit(call);
     }
     this.#sendWaiting();
@@ -105,8 +118,9 @@ class Session {
    * Makes a call.
    *
    * @param {{name: string, op: string, args: string, holder?: string, incarnation?: number, guard?: object,
-   *     timeout?: number, holds?: boolean}} call `name` is empty for the host itself, `args` is JSON. With `holds` the
-   *     session may hold something after it
+   *     timeout?: number, holds?: boolean, persists?: boolean}} call `name` is empty for the host itself, `args` is
+   *     JSON. With `holds` the session may hold something after it. With `persists` it goes on after its deadline,
+   *     until the host has it or the session has ended. Gets `repeatedMs` when it is sent again
    * @returns {Promise<unknown>} the result
    */
   call(call) {
@@ -122,6 +136,15 @@ class Session {
       this.#waiting.add(call);
       this.#sendWaiting();
     });
+  }
+
+  /** The fields that a call has for the trace in which the calling code runs; undefined outside a trace. */
+  traceFields() {
+    if (!this.#options.trace) return undefined;
+    const headers = {};
+    this.#options.trace(headers);
+    const { traceparent, tracestate } = headers;
+    return traceparent && `,${JSON.stringify({ traceparent, tracestate }).slice(1, -1)}`;
   }
 
   /** Cancels a call: it rejects with Cancelled, or has run already and keeps its answer. */
@@ -149,7 +172,6 @@ class Session {
       this.#waiting.delete(call);
       call.number = this.#numbers.next();
       this.#sent.set(call.number, call);
-      this.#holds ||= call.holds;
       this.#transmit(call);
     }
   }
@@ -162,6 +184,7 @@ class Session {
     if (call.holder) body += `,"holder":${JSON.stringify(call.holder)}`;
     if (call.incarnation) body += `,"incarnation":${call.incarnation}`;
     if (call.guard) body += `,"guard":${JSON.stringify(call.guard)}`;
+    if (call.trace) body += call.trace;
     if (call.deadlineMs < Infinity) body += `,"timeout":${Math.max(0, Math.ceil(call.deadlineMs - call.sentMs))}`;
     const address = call.name === '' ? 'holdfast.objects' : `holdfast.object.${call.name}`;
     const text = frame(address, call.number, `${body}}`);
@@ -178,23 +201,74 @@ class Session {
   answered(replyAddress, answer) {
     const call = this.#sent.get(Number(replyAddress));
     if (replyAddress === 'close') this.#dismissed = true;
-    if (!call) return;
+    if (!call || call.returns) return;
     if (this.#isLost(performance.now())) this.#tellLoss(); // after a pause of this process, that is told first
-    this.#life.answered(call.sentMs);
-    this.#end(call);
+    this.#proved(call.sentMs);
+    const confirm = this.#welcome.confirms === true && answer.body?.confirm === true;
     try {
-      if (answer.type === 'err') call.reject(this.#failure(call, errorOf(answer)));
+      if (answer.type === 'err') this.#refused(call, errorOf(answer));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
-      else call.resolve(decode(answer.body.result ?? null));
+      else this.#give(call, decode(answer.body.result ?? null), confirm);
     } catch (unreadable) {
-      call.reject(new errors.Unknown(`${call.op} was answered, but the answer cannot be read: ${unreadable.message}`));
+      const error = new errors.Unknown(
+        `${call.op} was answered, but the answer cannot be read: ${unreadable.message}`);
+      if (confirm) this.#putBack(call, error);
+      else this.#end(call).reject(error);
     }
     if (this.#waiting.size > 0) this.#sendWaiting();
   }
 
-  #failure(call, error) {
-    return call.repeated && SAYS_NOTHING_OF_EARLIER.has(error.code) ? new errors.Unknown(
-      `${call.op} may have run: its answer was lost, and it could not be repeated: ${error.message}`) : error;
+  #give(call, result, confirm) {
+    if (confirm && this.#closing) {
+      this.#end(call).reject(new errors.Unavailable(
+        `${call.op} had no effect: this client was closed, so its result goes back`));
+      return;
+    }
+    if (confirm && call.isOver) {
+      this.#putBack(call);
+      return;
+    }
+    if (confirm) { // it is sent before the program goes on
+      this.#receipts.push({ number: call.number, sentMs: performance.now() });
+      this.#link.send(receipt(call));
+    }
+    if (call.holds && result) this.#holds = true;
+    this.#end(call).resolve(result);
+  }
+
+  #refused(call, error) {
+    const { code } = error;
+    const now = performance.now();
+    if ((call.persists && (code === 'Unavailable' || code === 'Timeout')) // after a change of the owner, for a moment:
+      || (code === 'Unavailable' && call.moved && now - call.repeatedMs < this.#options.patience)) {
+      if (code === 'Timeout') this.#tellLate(call);
+      setTimeout(() => {
+        if (this.#link && this.#sent.get(call.number) === call) this.#transmit(call);
+      }, REPEAT_MS).unref();
+      return;
+    }
+    this.#end(call).reject(call.moved && SAYS_NOTHING_OF_EARLIER.has(code) ? new errors.Unknown(
+      `${call.op} may have run: its answer was lost, and it could not be repeated: ${error.message}`) : error);
+  }
+
+  /** Nobody gets what the call removed, so the object takes it back. Until then the call counts as unanswered. */
+  async #putBack(call, error) {
+    call.returns = true;
+    const { name, incarnation, holder, number } = call;
+    await this.call({ name, incarnation, holder, op: 'put_back', args: `[${number}]`, persists: true }).catch(() => {});
+    if (this.#sent.get(number) === call) this.#end(call);
+    call.reject(error);
+  }
+
+  /** The host has heard what was sent before that time. */
+  #proved(sentMs) {
+    this.#life.answered(sentMs);
+    while (this.#receipts[0]?.sentMs < sentMs) this.#receipts.shift();
+  }
+
+  /** On another connection: the earlier one may have broken before the host had read them. */
+  #repeatReceipts(link) {
+    for (const each of this.#receipts) link.send(receipt(each));
   }
 
   #end(call) {
@@ -206,7 +280,7 @@ class Session {
   // ---------------------------------------------------------------- connections
 
   pong() {
-    if (this.#pings.length > 0) this.#life.answered(this.#pings.shift());
+    if (this.#pings.length > 0) this.#proved(this.#pings.shift());
   }
 
   /** A connection has ended. */
@@ -247,12 +321,14 @@ class Session {
       return false;
     } else if (this.#closing) {
       this.#link = link;
+      this.#repeatReceipts(link);
       this.#sayGoodbye();
       return true;
     }
     if (this.#welcome && this.#isLost(performance.now())) this.#lose();
     if (!this.#welcome && before && link.welcome.resumed) { // its loss was told: nobody would give back what it holds
-      link.send(GOODBYE);
+      this.#repeatReceipts(link);
+      link.send(this.#goodbye);
       return false;
     }
     if (this.#welcome && !link.welcome.resumed) {
@@ -266,6 +342,7 @@ class Session {
   #pause(ms) {
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, ms);
+      if (this.#isClosed) timer.unref();
       this.#wake = () => {
         clearTimeout(timer);
         resolve();
@@ -286,6 +363,7 @@ class Session {
   /** The host does not repeat the answers of a session that has ended, so nobody knows what became of sent calls. */
   #lose() {
     this.#welcome = undefined;
+    this.#goodbye = goodbye(this.#numbers);
     this.#tellLoss();
     this.#failSent(`its session was lost: ${this.#trouble.message}`);
     if (this.#holds) { // they may rely on a lock that is lost
@@ -311,7 +389,7 @@ class Session {
     for (const call of this.#waiting) {
       const error = why(call);
       if (error) {
-        this.#waiting.delete(call);
+        if (!call.persists || !this.#welcome || this.#closing) this.#waiting.delete(call);
         call.reject(error);
       }
     }
@@ -350,9 +428,7 @@ class Session {
 
   #lookAtDeadlines(now) {
     for (const call of this.#sent.values()) {
-      if (now >= call.deadlineMs + (this.#link ? GRACE_MS : 0)) {
-        this.#end(call).reject(new errors.Unknown(`${call.op} was not answered before its deadline; it may have run`));
-      }
+      if (now >= call.deadlineMs + (this.#link ? GRACE_MS : 0)) this.#tellLate(call);
     }
     const { patience } = this.#options;
     this.#failWaiting(({ op, madeMs, deadlineMs }) => {
@@ -363,21 +439,31 @@ class Session {
     });
   }
 
+  /** The program does not wait any longer. A late answer may contain what must go back. */
+  #tellLate(call) {
+    if (call.isOver) return;
+    call.isOver = true;
+    if (call.persists) call.deadlineMs = Infinity;
+    call.reject(new errors.Unknown(`${call.op} was not answered before its deadline; it ${call.persists
+      ? 'goes on until the host has it or the session has ended' : 'may have run'}`));
+  }
+
   // ---------------------------------------------------------------- the end
 
   /** Ends the session: the host releases what it holds, and cancels its waiting calls. */
   close() {
     if (!this.#closing) {
+      this.#goodbye = goodbye(this.#numbers);
       this.#closing = new Promise((resolve) => {
         const late = setTimeout(() => this.#finish(), GOODBYE_MS);
-        this.#finish = () => {
+        this.#finish = () => { // without an answer, the goodbye is repeated until the lease is over
           this.#finish = () => {};
           clearTimeout(late);
           clearInterval(this.#ticker);
-          this.#welcome = undefined;
           this.#link?.close();
           this.#tellLoss();
           this.#failSent('this client was closed');
+          this.#isClosed = true;
           resolve();
         };
       });
@@ -389,12 +475,22 @@ class Session {
   }
 
   #sayGoodbye() {
-    this.#link.send(GOODBYE);
+    this.#link.send(this.#goodbye);
   }
 
   #isOver() {
-    return this.#closing !== undefined && (this.#dismissed || !this.#welcome || this.#welcome.lease === 0);
+    return this.#closing !== undefined && (this.#dismissed || !this.#welcome || this.#welcome.lease === 0
+      || this.#life.mayHaveEnded(performance.now()));
   }
+}
+
+/** Ends the session. What the program has not received goes back to its place. */
+function goodbye({ floor, open }) {
+  return frame('holdfast.auth', 'close', `{"op":"close","floor":${open[0] ?? floor}}`);
+}
+
+function receipt({ number }) {
+  return frame('holdfast.received', undefined, `{"call":${number}}`);
 }
 
 module.exports = { Session };

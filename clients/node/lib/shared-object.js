@@ -1,6 +1,6 @@
 'use strict';
 const { inspect } = require('node:util');
-const { HoldfastError, errors } = require('./errors.js');
+const { HoldfastError, cameLate, errors } = require('./errors.js');
 const { encode } = require('./values.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
@@ -11,6 +11,9 @@ const WATCH_MS = 20_000;
 /** Makes a call of an operation: (operation, arguments) => promise. Proxies of batches have their own. */
 const CALL = Symbol('call');
 
+/** What a proxy means. */
+const TARGET = Symbol('target');
+
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
   constructor(name, parameters) {
@@ -18,6 +21,7 @@ class Operation {
     this.parameters = parameters;
     this.wait = parameters?.indexOf('wait') ?? -1;
     this.holds = /^(acquire|lease)/.test(name);
+    this.releases = /^release/.test(name);
   }
 
   /** The JSON of the arguments: by position, or by name if one before others is left out. */
@@ -35,6 +39,11 @@ class Operation {
     const wait = given[this.wait];
     return wait === undefined || wait === null ? undefined : DEFAULT_TIMEOUT_MS + Number(wait);
   }
+
+  /** Whether it may wait in the object. */
+  waits(given) {
+    return this.wait >= 0 && given[this.wait] !== 0;
+  }
 }
 
 const COMMON = Object.fromEntries(Object.entries({
@@ -42,29 +51,50 @@ const COMMON = Object.fromEntries(Object.entries({
   facts: ['from', 'most', 'wait'],
 }).map(([name, parameters]) => [name, new Operation(name, parameters)]));
 
-/** The object that a proxy means. Calls wait here until it is found or made; a later one never overtakes another. */
+/**
+ * The object that a proxy means. Calls wait here until it is found or made; a later one never overtakes another.
+ *
+ * A target by name means the name: when its object is gone, renew() has the next one found or made. Any other means one
+ * object for ever.
+ */
 class Target {
   #search;
   #waiting;
 
-  /** @param {() => Promise<Reference>} search runs again after it failed */
-  constructor(search, reference) {
+  /**
+   * @param {() => Promise<Reference>} search runs again after it failed
+   * @param {{reference?: Reference, isByName?: boolean}} known
+   */
+  constructor(search, { reference, isByName = false } = {}) {
     this.#search = search;
     this.reference = reference;
+    this.isByName = isByName;
   }
 
-  use(send, fail) {
+  /** A target that means the present object alone. */
+  pinned() {
+    return new Target(() => new Promise((resolve, reject) => this.use(resolve, reject)), { reference: this.reference });
+  }
+
+  /** @param {number} order the number of a call that was sent before, so that it keeps its place */
+  use(send, fail, order = Infinity) {
     if (this.reference) {
       send(this.reference);
     } else if (this.#waiting) {
-      this.#waiting.push({ send, fail });
+      const after = this.#waiting.findLastIndex((each) => each.order <= order);
+      this.#waiting.splice(after + 1, 0, { send, fail, order });
     } else {
-      this.#waiting = [{ send, fail }];
+      this.#waiting = [{ send, fail, order }];
       this.#search().then((found) => {
         this.reference = found;
         this.#settle((each) => each.send(found));
       }, (error) => this.#settle((each) => each.fail(error)));
     }
+  }
+
+  /** That object is gone. */
+  renew(gone) {
+    if (this.reference === gone) this.reference = undefined;
   }
 
   #settle(tell) {
@@ -112,20 +142,40 @@ class Caller {
     const madeMs = performance.now();
     const { signal, guard, timeout = operation.timeout(given) } = this.#terms;
     signal?.throwIfAborted();
-    const call = {
-      op: operation.name, args, timeout, holds: operation.holds, holder: this.#holder?.name,
-      guard: guard && { lock: guard.lock, token: guard.token },
-    };
+    if (guard?.signal?.aborted) throw guard.signal.reason; // the lock was lost
+    const waits = operation.waits(given);
+    const trace = this.#session.traceFields();
+    let call;
     const forget = signal && onAbort(signal, () => {
       if (call.name === undefined) call.reject(signal.reason); // its object is still being found
       else this.#session.cancel(call);
     });
     const hold = this.#holder?.hold;
     try {
-      const answer = this.#send(target, call);
-      const result = await (hold && operation.name === 'lost' ? hold.lost(given[0], answer) : answer);
-      hold?.learn(result, madeMs);
-      return result;
+      for (let gone; ;) {
+        call = {
+          op: operation.name, args, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
+          guard: guard && { lock: guard.lock, token: guard.token },
+          persists: hold !== undefined && operation.releases,
+        };
+        if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
+        try {
+          const answer = this.#send(target, call, gone);
+          const result = await (hold && operation.name === 'lost' ? hold.lost(given[0], answer) : answer);
+          hold?.learn(result, madeMs);
+          return result;
+        } catch (error) {
+          if (!(error instanceof errors.ObjectGone && call.at) || error === gone?.error) throw error;
+          if (target.isByName) target.renew(call.at);
+          const hasWaited = waits && !cameLate(error);
+          if (call.repeatedMs !== undefined && !hasWaited && operation !== COMMON.facts) {
+            throw new errors.Unknown(
+              `${call.op} may have run: its answer was lost, and now its object is gone: ${error.message}`);
+          }
+          if (!target.isByName || hasWaited || operation === COMMON.facts) throw error;
+          gone = { error, call };
+        }
+      }
     } catch (error) {
       if (signal?.aborted && error.code === 'Cancelled') throw signal.reason;
       if (error instanceof HoldfastError) Error.captureStackTrace(error, this.call); // shows who awaits the call
@@ -135,12 +185,16 @@ class Caller {
     }
   }
 
-  #send(target, call) {
-    const send = ({ name, incarnation }) => this.#session.call(Object.assign(call, { name, incarnation }));
+  /** @param {{error: Error, call: object} | undefined} gone the same call at an object that is gone */
+  #send(target, call, gone) {
+    const send = (at) => {
+      if (at.incarnation === gone?.call.incarnation) return Promise.reject(gone.error); // it still has the name
+      return this.#session.call(Object.assign(call, { at, name: at.name, incarnation: at.incarnation }));
+    };
     if (target.reference) return send(target.reference);
     return new Promise((resolve, reject) => {
       call.reject = reject;
-      target.use((found) => !this.#terms.signal?.aborted && resolve(send(found)), reject);
+      target.use((found) => !this.#terms.signal?.aborted && resolve(send(found)), reject, gone?.call.number);
     });
   }
 }
@@ -155,9 +209,12 @@ class SharedObject {
     this.#target = target;
   }
 
-  /** The same object and holder, with other terms for its calls: `timeout` in ms, `signal` and `guard`. */
-  with(terms) {
-    return new this.constructor(this.#caller.with(terms), this.#target);
+  /**
+   * The same object and holder, with other terms for its calls: `timeout` in ms, `signal` and `guard`. With `pinned` it
+   * means the present object alone, and not the next one of its name.
+   */
+  with({ pinned = false, ...terms }) {
+    return new this.constructor(this.#caller.with(terms), pinned ? this.#target.pinned() : this.#target);
   }
 
   /** Names this life of the object. It can be stored in other objects. */
@@ -169,6 +226,10 @@ class SharedObject {
   toJSON() {
     if (!this.#target.reference) throw new TypeError('this object was not used yet; pass await object.reference()');
     return this.#target.reference;
+  }
+
+  get [TARGET]() {
+    return this.#target;
   }
 
   [CALL](operation, given, args) {
@@ -215,22 +276,28 @@ class SharedObject {
 
   /**
    * The changes of the object from this one on: {number, fact, parts}. It begins with {number, state} if `from` is 0 or
-   * no longer kept: the facts that lead to the state after that number.
+   * no longer kept: the facts that lead to the state after that number. If the object was gone after an interruption,
+   * it goes on at the next one of the name, with {number, state, incarnation}.
    */
   async* watch(from = 0) {
+    let isNext = false;
     for (let next = from; ;) {
       let answer;
       try {
         answer = await this[CALL](COMMON.facts, [next, MOST_FACTS, WATCH_MS]);
       } catch (error) {
-        if (!(error instanceof errors.Unknown)) throw error;
-        continue; // the session was lost, and reading again does no harm
+        if (error instanceof errors.Unknown) continue; // the session was lost, and reading again does no harm
+        if (!this.#target.isByName || !cameLate(error)) throw error;
+        next = 0;
+        isNext = true;
+        continue;
       }
-      if (answer.gap) yield answer.gap;
+      if (answer.gap) yield isNext ? { ...answer.gap, incarnation: answer.incarnation } : answer.gap;
+      isNext = false;
       yield* answer.facts;
       next = answer.next;
     }
   }
 }
 
-module.exports = { CALL, Caller, Operation, SharedObject, Target };
+module.exports = { CALL, Caller, Operation, SharedObject, TARGET, Target };

@@ -1,7 +1,10 @@
 // Hosts and networks that misbehave: every call ends in time, with the right error.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { afterEach, test } from 'node:test';
 import { connect, errors, HoldfastError, Reference } from '../index.js';
 import { KEY, ScriptedHost, framed } from './scripted-host.mjs';
@@ -197,13 +200,13 @@ test('a call that is too large for a frame fails alone', async () => {
 
 test('a lock is lost before the host can give it to others', async () => {
   const lease = 500;
-  const start = performance.now();
   const there = await host((frame, connection) => {
     if (frame.body?.op === 'lease') connection.answer(frame, { result: { token: 9, lease_ms: lease, waited_ms: 0 } });
     else if (frame.type === 'ping') connection.say({ type: 'pong' });
   });
   const holdfast = await client(there, { lease: 60_000 });
   const lock = holdfast.at(new Reference('lock', 'lock', 1));
+  const start = performance.now();
   const { token } = await lock.lease(lease);
   assert.equal(await lock.lost(token), 'expired');
   assert.ok(performance.now() - start < lease);
@@ -231,8 +234,19 @@ test('the address of something else, a wrong key and nobody at all', async () =>
   const { address } = await host(silent);
   await assert.rejects(connect(address, { key: 'another' }), errors.Denied);
   await assert.rejects(connect('host:99999', { key: KEY }), TypeError);
-  await assert.rejects(connect(address), /the option 'key' is missing/);
+  for (const key of [undefined, '', '\n', 7]) await assert.rejects(connect(address, { key }), /'key' is missing/);
   const holdfast = await client({ address: `127.0.0.1:${port}, ${address}` }); // the second one answers
   await holdfast.close();
   await assert.rejects(counter(holdfast).add(), errors.Unavailable);
+});
+
+test('what a file has around the key is not part of it', async () => {
+  const { address } = await host(silent);
+  for (const key of [`${KEY}\n`, `\ufeff${KEY}\r\n`, Buffer.from(`${KEY}\r\n`)]) {
+    await (await connect(address, { key })).close();
+  }
+  const keyFile = join(await mkdtemp(join(tmpdir(), 'holdfast-')), 'authkey');
+  await writeFile(keyFile, `${KEY}\n`);
+  await (await connect(address, { keyFile })).close();
+  await rm(dirname(keyFile), { recursive: true });
 });

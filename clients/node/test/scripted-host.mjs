@@ -13,6 +13,10 @@ export class ScriptedHost {
   #refused;
   /** What clients asked for in their handshakes. */
   proofs = [];
+  /** What they said at their end. */
+  goodbyes = [];
+  /** What to do before a goodbye is answered. */
+  dismissing = () => {};
 
   /** @param {{lease?: number, frame?: number, calls?: number, resumes?: boolean}} answers parts of the handshake */
   static async start(script, answers = {}) {
@@ -52,6 +56,8 @@ export class ScriptedHost {
       } else if (frame.body.op === 'hello') {
         connection.answer(frame, { challenge: challenge.toString('base64'), protocol: 1 });
       } else if (frame.body.op === 'close') {
+        this.goodbyes.push(frame.body);
+        this.dismissing();
         connection.answer(frame, {});
         socket.end();
       } else {

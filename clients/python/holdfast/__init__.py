@@ -8,23 +8,36 @@
 """
 from typing import Any
 
-from .calls import Answer, Fact, State, batch, guarded, watch, within
+from .calls import Answer, Fact, State, Successor, batch, guarded, watch, within
 from .errors import (BadArguments, Broken, Cancelled, Denied, Empty, Failed, Full, Gap, HoldfastError, NoSuchObject,
                      NoSuchOperation, NotOwner, ObjectGone, RemoteTraceback, ShutDown, StaleToken, Timeout, TooLarge,
                      Unavailable, Unknown, WrongType)
 from .holds import Held
 from .manager import Manager
-from .proxy import Proxy
+from .proxy import Proxy, pinned
 from .proxies import operations_of
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
     "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Proxy",
-    "RemoteTraceback", "ShutDown", "StaleToken", "State", "Timeout", "TooLarge", "Unavailable", "Unknown",
-    "WrongType", "batch", "guarded", "operations_of", "watch", "within"]
+    "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
+    "WrongType", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
+
+
+def _version() -> str:
+    """That of the sources, or of the installed package."""
+    import pathlib
+    import re
+    from importlib import metadata
+    sources = pathlib.Path(__file__).resolve().parents[1] / "pyproject.toml"
+    said = re.search('^name = "holdfast-client"\nversion = "(.*)"', sources.read_text(encoding="utf-8"), re.M) \
+        if sources.is_file() else None
+    return said.group(1) if said else metadata.version("holdfast-client")
 
 
 def __getattr__(name: str) -> Any:
+    if name == "__version__":
+        return _version()
     if name == "aio":  # not every program needs asyncio, which takes longer to import than all of this
         import importlib
         return importlib.import_module("holdfast.aio")

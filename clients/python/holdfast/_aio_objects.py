@@ -115,9 +115,17 @@ class Objects:
         """A count that goes down to zero."""
         return self._make("latch", {"count": count})
 
+    def Limiter(self, limit: int, per: float = 1) -> proxies.Limiter:
+        """At most `limit` permits in any window of `per` seconds."""
+        return self._make("limiter", {"limit": limit, "per_ms": in_ms(per)})
+
     def RWLock(self) -> proxies.RWLock:
         """A lock that many read under, or one writes under."""
         return self._make("rwlock", {})
+
+    def Schedule(self) -> proxies.Schedule:
+        """Calls of other objects at a time, after a delay, or again and again."""
+        return self._make("schedule", {})
 
     def Topic(self, history: int = 1000) -> proxies.Topic[Any]:
         """A log of messages that many follow."""

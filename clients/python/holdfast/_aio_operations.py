@@ -2,8 +2,10 @@
 # mypy: disable-error-code="no-any-return"
 from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, TypeVar
 
+from .aio_holds import Held
 from .aio_proxy import Answer, Proxy
-from .results import Created, DeadLetter, Delivery, Hold, MessageRange, Messages
+from .results import (Attempt, Created, DeadLetter, Delivery, MessageRange, Messages, ObjectCall,
+                      ScheduledJob)
 from .times import in_ms
 
 K = TypeVar("K")
@@ -27,8 +29,8 @@ class ObjectOperations(Proxy):
         return self._call("cancel", call)
 
     def describe(self) -> Answer[Dict[Any, Any]]:
-        """Returns the object's name, type, incarnation and options, the number of its facts and of its waiting callers,
-        and what its type adds."""
+        """Returns the object's name, type, incarnation and options, the number of its facts, and what its type adds.
+        'waiting' is the number of waiting callers, without those whose clients have lost their connection."""
         return self._call("describe")
 
     def drop(self) -> Answer[None]:
@@ -58,7 +60,8 @@ class ObjectOperations(Proxy):
         """Puts back what a call of the same session removed, given its number, because the caller cannot use the
         result. The item of a queue's get is next again; the entry of a dict's pop is there again. Returns false if the
         object has no place for it any more, or no longer knows the call. An object knows a numbered call until its
-        session confirms the answer with a higher floor, or the host restarts."""
+        session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client
+        confirms its answers."""
         return self._call("put_back", call)
 
     def who(self, most: int = 100) -> Answer[Dict[str, Any]]:
@@ -80,6 +83,14 @@ class HostOperations(Proxy):
         """Returns up to 256 KiB of a backup. 'from' is an offset into all its files, one after another. The last answer
         is empty and ends the backup. A backup also ends when nobody has read it for a minute."""
         return self._call("backup_read", id, from_)
+
+    def batch(self, calls: List[Dict[str, Any]]) -> Answer[List[Any]]:
+        """Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take effect
+        or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls are
+        its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first argument. With
+        'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a batch waits. The
+        objects live on one host, not in workers, and the journal keeps all of them or none."""
+        return self._call("batch", calls)
 
     def clients(self, prefix: str = '', after: str = '', limit: int = 100) -> Answer[Dict[str, Any]]:
         """Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
@@ -135,6 +146,11 @@ class HostOperations(Proxy):
         wait, queues from which nobody takes. Then what is held and waited for longest, the fullest queues, the busiest
         clients, and how the hosts are. Covers the whole cluster."""
         return self._call("overview")
+
+    def reload(self) -> Answer[List[str]]:
+        """Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
+        settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong."""
+        return self._call("reload")
 
     def stats(self) -> Answer[Dict[str, Any]]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,
@@ -351,7 +367,7 @@ class BoundedSemaphoreOperations(ObjectOperations):
         """Returns how many permits are free."""
         return self._call("available")
 
-    def lease(self, permits: int = 1, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease(self, permits: int = 1, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires permits for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host takes all
         permits of the caller back when the lease runs out, unless it is renewed. Waits while there are too few. Returns
         the fencing token, the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease
@@ -370,7 +386,7 @@ class BoundedSemaphoreOperations(ObjectOperations):
         bounded semaphore fails with ValueError above its initial number."""
         return self._call("release", permits)
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -398,7 +414,7 @@ class ConditionOperations(ObjectOperations):
         unless owned=false."""
         return self._call("acquire", in_ms(timeout))
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires the lock for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host releases it
         when the lease runs out, unless it is renewed. Waits while somebody else holds it. Returns the fencing token,
         the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease from when you sent
@@ -429,7 +445,7 @@ class ConditionOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -784,9 +800,23 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None,
+                        delay: float = 0.0, keep_key: float = 0.0) -> Answer[List[str]]:
+        """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
+        fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
+        return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
+
     def put_nowait(self, item: V) -> Answer[None]:
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
+
+    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0,
+                   keep_key: float = 0.0) -> Answer[bool]:
+        """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
+        it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
+        or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
+        Otherwise as put."""
+        return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
     def release(self, id: int, delay: float = 0.0) -> Answer[None]:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
@@ -795,14 +825,19 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letter(self, id: int) -> Answer[None]:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
-        has this id, and otherwise as put_nowait does."""
+        has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
         return self._call("requeue_dead_letter", id)
 
     def requeue_dead_letters(self, most: int = 10000) -> Answer[int]:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the queue is shut
-        down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+        with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
+
+    def set_aside(self) -> Answer[bool]:
+        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
+        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
+        return self._call("set_aside")
 
     def shutdown(self, immediate: bool = False) -> Answer[None]:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -830,6 +865,12 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         done."""
         return self._call("task_done")
 
+    def trace_of(self, id: int) -> Answer[Dict[Any, Any]]:
+        """Returns the W3C trace context of the call that put a leased item, so that its work can be part of that trace:
+        traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. The queue
+        remembers the contexts of its latest 10,000 traced items, in memory."""
+        return self._call("trace_of", id)
+
 
 class LatchOperations(ObjectOperations):
     """A count that goes down to zero, and that any number of callers wait for. Once it is zero it stays so. Option:
@@ -846,6 +887,27 @@ class LatchOperations(ObjectOperations):
     def count_down(self, n: int = 1) -> Answer[int]:
         """Counts down by n, but not below zero. Returns what is left. Fails with ValueError if n is below 1."""
         return self._call("count_down", n)
+
+
+class LimiterOperations(ObjectOperations):
+    """Limits how often all callers together do something: however a window of per seconds is placed, at most limit
+    permits are given in it. Options: limit, 1 to 1,000,000,000, and per, 1 ms to 30 days. Nobody gives a permit back:
+    it counts for per and up to one hundredth longer, and after a restart of the host for this time again. Waiting
+    callers are served in order of arrival."""
+
+    def acquire(self, permits: int = 1, timeout: Optional[float] = None) -> Answer[bool]:
+        """Takes permits, all or none. Waits until there are enough. Returns true, or false if the wait ends first.
+        Fails with BadArguments for more permits than limit."""
+        return self._call("acquire", permits, in_ms(timeout))
+
+    def available(self) -> Answer[int]:
+        """Returns how many permits there are now."""
+        return self._call("available")
+
+    def try_acquire(self, permits: int = 1) -> Answer[Attempt]:
+        """Takes permits without waiting, all or none. Returns whether they were acquired, and if not, after how many
+        seconds there may be enough. Callers that wait in acquire come first."""
+        return self._call("try_acquire", permits)
 
 
 class ListOperations(ObjectOperations, Generic[V]):
@@ -1009,7 +1071,7 @@ class LockOperations(ObjectOperations):
         NotOwner, or RuntimeError if owned=false, when the caller does not hold the lock."""
         return self._call("await", in_ms(timeout), condition)
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires the lock for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host releases it
         when the lease runs out, unless it is renewed. Waits while somebody else holds it. Returns the fencing token,
         the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease from when you sent
@@ -1040,7 +1102,7 @@ class LockOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1132,7 +1194,7 @@ class PoolOperations(ObjectOperations, Generic[V]):
     takes calls in a loop. Callers wait for the answer. Options: calls, how many calls may be unanswered at the same
     time; bytes, how many bytes their arguments may take together, roughly; workers, how many workers may be attached;
     patience, how long calls wait for another worker when the last one that offered what they need is gone. A pool lives
-    in memory."""
+    in memory; a cluster keeps which workers are attached."""
 
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None, classes:
                Optional[Dict[Any, Any]] = None, code: bool = False) -> Answer[int]:
@@ -1160,6 +1222,12 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Calls a method of an object that make or another method has returned. Never runs twice: fails with Unknown if
         the worker is lost while the method runs, and with ObjectGone if it was lost before."""
         return self._call("invoke", object, method, [] if args is None else args, {} if named is None else named)
+
+    def leave(self, worker: str, timeout: Optional[float] = None) -> Answer[bool]:
+        """Lets a worker leave: it gets no more calls, and its objects are gone for everybody. Waits until it has
+        answered the calls that it runs. Returns true then; false if the wait ends first. Fails with ObjectGone if the
+        worker is not attached."""
+        return self._call("leave", worker, in_ms(timeout))
 
     def lost(self, worker: int, timeout: Optional[float] = None) -> Answer[bool]:
         """Waits until a worker is lost, and its objects with it. Returns true if it is; false if the wait ends first.
@@ -1300,22 +1368,28 @@ class QueueOperations(ObjectOperations, Generic[V]):
         10,000, and fewer if they are large."""
         return self._call("peek_many", most)
 
-    def put(self, item: V, timeout: Optional[float] = None, delay: float = 0.0) -> Answer[None]:
-        """Adds an item. Waits while the queue is full. With delay, up to 365 days, the item can be taken only after
-        that time; it then takes the place of an item put at that moment, or in a priority queue its place among its
-        equals. Until then it counts for maxsize and join. After a restart of the host the delay starts again, in full.
-        Fails with Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a priority queue
-        cannot order the item with its others."""
-        return self._call("put", item, in_ms(timeout), in_ms(delay))
-
     def put_many(self, items: List[V], timeout: Optional[float] = None, delay: float = 0.0) -> Answer[None]:
         """Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None,
+                        delay: float = 0.0, keep_key: float = 0.0) -> Answer[List[str]]:
+        """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
+        fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
+        return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
+
     def put_nowait(self, item: V) -> Answer[None]:
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
+
+    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0,
+                   keep_key: float = 0.0) -> Answer[bool]:
+        """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
+        it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
+        or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
+        Otherwise as put."""
+        return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
     def release(self, id: int, delay: float = 0.0) -> Answer[None]:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
@@ -1324,14 +1398,19 @@ class QueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letter(self, id: int) -> Answer[None]:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
-        has this id, and otherwise as put_nowait does."""
+        has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
         return self._call("requeue_dead_letter", id)
 
     def requeue_dead_letters(self, most: int = 10000) -> Answer[int]:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the queue is shut
-        down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+        with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
+
+    def set_aside(self) -> Answer[bool]:
+        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
+        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
+        return self._call("set_aside")
 
     def shutdown(self, immediate: bool = False) -> Answer[None]:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -1358,6 +1437,12 @@ class QueueOperations(ObjectOperations, Generic[V]):
         a dead letter and a shutdown for the items they remove. Fails with ValueError if every item put is already
         done."""
         return self._call("task_done")
+
+    def trace_of(self, id: int) -> Answer[Dict[Any, Any]]:
+        """Returns the W3C trace context of the call that put a leased item, so that its work can be part of that trace:
+        traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. The queue
+        remembers the contexts of its latest 10,000 traced items, in memory."""
+        return self._call("trace_of", id)
 
 
 class RlockOperations(ObjectOperations):
@@ -1387,7 +1472,7 @@ class RlockOperations(ObjectOperations):
         NotOwner, or RuntimeError if owned=false, when the caller does not hold the lock."""
         return self._call("await", in_ms(timeout), condition)
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires the lock for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host releases it
         when the lease runs out, unless it is renewed. Waits while somebody else holds it. Returns the fencing token,
         the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease from when you sent
@@ -1418,7 +1503,7 @@ class RlockOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1479,14 +1564,14 @@ class RwlockOperations(ObjectOperations):
         stays the same. Fails with NotOwner if the caller does not write or has lost the lock."""
         return self._call("downgrade")
 
-    def lease_read(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease_read(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires the lock for reading, as acquire_read does, for lease: 1 ms to 30 days, or 0 for as long as the
         session lives. The host releases everything the caller holds when the lease runs out, unless it is renewed.
         Returns the fencing token, the lease, and how long the call waited, in ms; null if the wait ends first. Count
         the lease from when you sent the call, plus waited."""
         return self._call("lease_read", in_ms(lease), in_ms(timeout))
 
-    def lease_write(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease_write(self, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires the lock for writing, as acquire_write does, for lease. Lease and result are those of lease_read."""
         return self._call("lease_write", in_ms(lease), in_ms(timeout))
 
@@ -1508,7 +1593,7 @@ class RwlockOperations(ObjectOperations):
         """Releases one level of writing. Fails with NotOwner if the caller does not write or has lost the lock."""
         return self._call("release_write")
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1521,6 +1606,59 @@ class RwlockOperations(ObjectOperations):
     def writing(self) -> Answer[bool]:
         """Returns true if somebody writes."""
         return self._call("writing")
+
+
+class ScheduleOperations(ObjectOperations):
+    """Calls other objects at a time, after a delay, or again and again. Each job has a name, so any number of programs
+    can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
+    "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is one
+    call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its object. A job
+    never runs twice at the same time. A call that has no answer after a minute fails. Times are those of the host's
+    clock."""
+
+    def after(self, name: str, delay: float, call: ObjectCall) -> Answer[bool]:
+        """Makes the call once, delay from now, at most 10 years. Returns false and changes nothing if a job with this
+        name waits to make the same call once. Otherwise as at."""
+        return self._call("after", name, in_ms(delay), call)
+
+    def at(self, name: str, time: float, call: ObjectCall) -> Answer[bool]:
+        """Makes the call once, at a time in seconds since 1970; at once if that has passed. The job is forgotten when
+        it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns false and
+        changes nothing if the same job waits already; another job with this name is replaced."""
+        return self._call("at", name, in_ms(time), call)
+
+    def cron(self, name: str, expression: str, call: ObjectCall, zone: str = 'UTC', missed: str =
+             'once') -> Answer[bool]:
+        """Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
+        month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
+        runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as if
+        the clocks had not changed. Otherwise as every."""
+        return self._call("cron", name, expression, call, zone, missed)
+
+    def every(self, name: str, every: float, call: ObjectCall, missed: str = 'once') -> Answer[bool]:
+        """Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed,
+        the job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
+        Returns false and changes nothing if the same job exists already; another job with this name is replaced."""
+        return self._call("every", name, in_ms(every), call, missed)
+
+    def job(self, name: str) -> Answer[ScheduledJob]:
+        """Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
+        it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
+        name."""
+        return self._call("job", name)
+
+    def jobs(self, after: str = '', most: int = 100) -> Answer[List[ScheduledJob]]:
+        """Returns the jobs whose names come after the given one, sorted by name. Returns at most 10,000, and fewer if
+        they are large: go on after the last name."""
+        return self._call("jobs", after, most)
+
+    def remove(self, name: str) -> Answer[bool]:
+        """Removes a job. A call that it makes now goes on. Returns false if there is no job with this name."""
+        return self._call("remove", name)
+
+    def size(self) -> Answer[int]:
+        """Returns the number of jobs."""
+        return self._call("size")
 
 
 class SemaphoreOperations(ObjectOperations):
@@ -1543,7 +1681,7 @@ class SemaphoreOperations(ObjectOperations):
         """Returns how many permits are free."""
         return self._call("available")
 
-    def lease(self, permits: int = 1, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Hold]]:
+    def lease(self, permits: int = 1, lease: float = 30.0, timeout: Optional[float] = None) -> Answer[Optional[Held]]:
         """Acquires permits for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host takes all
         permits of the caller back when the lease runs out, unless it is renewed. Waits while there are too few. Returns
         the fencing token, the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease
@@ -1562,7 +1700,7 @@ class SemaphoreOperations(ObjectOperations):
         bounded semaphore fails with ValueError above its initial number."""
         return self._call("release", permits)
 
-    def renew(self, lease: float = 30.0) -> Answer[Hold]:
+    def renew(self, lease: float = 30.0) -> Answer[Held]:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""

@@ -3,7 +3,8 @@
 from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, TypeVar
 
 from .proxy import Proxy
-from .results import Created, DeadLetter, Delivery, Hold, MessageRange, Messages
+from .results import (Attempt, Created, DeadLetter, Delivery, Hold, MessageRange, Messages, ObjectCall,
+                      ScheduledJob)
 from .times import in_ms
 
 K = TypeVar("K")
@@ -27,8 +28,8 @@ class ObjectOperations(Proxy):
         return self._call("cancel", call)
 
     def describe(self) -> Dict[Any, Any]:
-        """Returns the object's name, type, incarnation and options, the number of its facts and of its waiting callers,
-        and what its type adds."""
+        """Returns the object's name, type, incarnation and options, the number of its facts, and what its type adds.
+        'waiting' is the number of waiting callers, without those whose clients have lost their connection."""
         return self._call("describe")
 
     def drop(self) -> None:
@@ -58,7 +59,8 @@ class ObjectOperations(Proxy):
         """Puts back what a call of the same session removed, given its number, because the caller cannot use the
         result. The item of a queue's get is next again; the entry of a dict's pop is there again. Returns false if the
         object has no place for it any more, or no longer knows the call. An object knows a numbered call until its
-        session confirms the answer with a higher floor, or the host restarts."""
+        session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client
+        confirms its answers."""
         return self._call("put_back", call)
 
     def who(self, most: int = 100) -> Dict[str, Any]:
@@ -80,6 +82,14 @@ class HostOperations(Proxy):
         """Returns up to 256 KiB of a backup. 'from' is an offset into all its files, one after another. The last answer
         is empty and ends the backup. A backup also ends when nobody has read it for a minute."""
         return self._call("backup_read", id, from_)
+
+    def batch(self, calls: List[Dict[str, Any]]) -> List[Any]:
+        """Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take effect
+        or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls are
+        its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first argument. With
+        'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a batch waits. The
+        objects live on one host, not in workers, and the journal keeps all of them or none."""
+        return self._call("batch", calls)
 
     def clients(self, prefix: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
@@ -134,6 +144,11 @@ class HostOperations(Proxy):
         wait, queues from which nobody takes. Then what is held and waited for longest, the fullest queues, the busiest
         clients, and how the hosts are. Covers the whole cluster."""
         return self._call("overview")
+
+    def reload(self) -> List[str]:
+        """Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
+        settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong."""
+        return self._call("reload")
 
     def stats(self) -> Dict[str, Any]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,
@@ -731,9 +746,23 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None, delay:
+                        float = 0.0, keep_key: float = 0.0) -> List[str]:
+        """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
+        fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
+        return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
+
     def put_nowait(self, item: V) -> None:
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
+
+    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0, keep_key:
+                   float = 0.0) -> bool:
+        """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
+        it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
+        or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
+        Otherwise as put."""
+        return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
     def release(self, id: int, delay: float = 0.0) -> None:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
@@ -742,14 +771,19 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letter(self, id: int) -> None:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
-        has this id, and otherwise as put_nowait does."""
+        has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
         return self._call("requeue_dead_letter", id)
 
     def requeue_dead_letters(self, most: int = 10000) -> int:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the queue is shut
-        down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+        with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
+
+    def set_aside(self) -> bool:
+        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
+        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
+        return self._call("set_aside")
 
     def shutdown(self, immediate: bool = False) -> None:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -777,6 +811,12 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         done."""
         return self._call("task_done")
 
+    def trace_of(self, id: int) -> Dict[Any, Any]:
+        """Returns the W3C trace context of the call that put a leased item, so that its work can be part of that trace:
+        traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. The queue
+        remembers the contexts of its latest 10,000 traced items, in memory."""
+        return self._call("trace_of", id)
+
 
 class LatchOperations(ObjectOperations):
     """A count that goes down to zero, and that any number of callers wait for. Once it is zero it stays so. Option:
@@ -793,6 +833,27 @@ class LatchOperations(ObjectOperations):
     def count_down(self, n: int = 1) -> int:
         """Counts down by n, but not below zero. Returns what is left. Fails with ValueError if n is below 1."""
         return self._call("count_down", n)
+
+
+class LimiterOperations(ObjectOperations):
+    """Limits how often all callers together do something: however a window of per seconds is placed, at most limit
+    permits are given in it. Options: limit, 1 to 1,000,000,000, and per, 1 ms to 30 days. Nobody gives a permit back:
+    it counts for per and up to one hundredth longer, and after a restart of the host for this time again. Waiting
+    callers are served in order of arrival."""
+
+    def acquire(self, permits: int = 1, timeout: Optional[float] = None) -> bool:
+        """Takes permits, all or none. Waits until there are enough. Returns true, or false if the wait ends first.
+        Fails with BadArguments for more permits than limit."""
+        return self._call("acquire", permits, in_ms(timeout))
+
+    def available(self) -> int:
+        """Returns how many permits there are now."""
+        return self._call("available")
+
+    def try_acquire(self, permits: int = 1) -> Attempt:
+        """Takes permits without waiting, all or none. Returns whether they were acquired, and if not, after how many
+        seconds there may be enough. Callers that wait in acquire come first."""
+        return self._call("try_acquire", permits)
 
 
 class ListOperations(ObjectOperations, Generic[V]):
@@ -1049,7 +1110,7 @@ class PoolOperations(ObjectOperations, Generic[V]):
     takes calls in a loop. Callers wait for the answer. Options: calls, how many calls may be unanswered at the same
     time; bytes, how many bytes their arguments may take together, roughly; workers, how many workers may be attached;
     patience, how long calls wait for another worker when the last one that offered what they need is gone. A pool lives
-    in memory."""
+    in memory; a cluster keeps which workers are attached."""
 
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None, classes: Optional[Dict[Any,
                Any]] = None, code: bool = False) -> int:
@@ -1077,6 +1138,12 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Calls a method of an object that make or another method has returned. Never runs twice: fails with Unknown if
         the worker is lost while the method runs, and with ObjectGone if it was lost before."""
         return self._call("invoke", object, method, [] if args is None else args, {} if named is None else named)
+
+    def leave(self, worker: str, timeout: Optional[float] = None) -> bool:
+        """Lets a worker leave: it gets no more calls, and its objects are gone for everybody. Waits until it has
+        answered the calls that it runs. Returns true then; false if the wait ends first. Fails with ObjectGone if the
+        worker is not attached."""
+        return self._call("leave", worker, in_ms(timeout))
 
     def lost(self, worker: int, timeout: Optional[float] = None) -> bool:
         """Waits until a worker is lost, and its objects with it. Returns true if it is; false if the wait ends first.
@@ -1211,9 +1278,23 @@ class QueueOperations(ObjectOperations, Generic[V]):
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None, delay:
+                        float = 0.0, keep_key: float = 0.0) -> List[str]:
+        """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
+        fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
+        return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
+
     def put_nowait(self, item: V) -> None:
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
+
+    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0, keep_key:
+                   float = 0.0) -> bool:
+        """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
+        it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
+        or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
+        Otherwise as put."""
+        return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
     def release(self, id: int, delay: float = 0.0) -> None:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
@@ -1222,14 +1303,19 @@ class QueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letter(self, id: int) -> None:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
-        has this id, and otherwise as put_nowait does."""
+        has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
         return self._call("requeue_dead_letter", id)
 
     def requeue_dead_letters(self, most: int = 10000) -> int:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the queue is shut
-        down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+        with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
+
+    def set_aside(self) -> bool:
+        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
+        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
+        return self._call("set_aside")
 
     def shutdown(self, immediate: bool = False) -> None:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -1256,6 +1342,12 @@ class QueueOperations(ObjectOperations, Generic[V]):
         a dead letter and a shutdown for the items they remove. Fails with ValueError if every item put is already
         done."""
         return self._call("task_done")
+
+    def trace_of(self, id: int) -> Dict[Any, Any]:
+        """Returns the W3C trace context of the call that put a leased item, so that its work can be part of that trace:
+        traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. The queue
+        remembers the contexts of its latest 10,000 traced items, in memory."""
+        return self._call("trace_of", id)
 
 
 class RlockOperations(ObjectOperations):
@@ -1401,6 +1493,58 @@ class RwlockOperations(ObjectOperations):
     def writing(self) -> bool:
         """Returns true if somebody writes."""
         return self._call("writing")
+
+
+class ScheduleOperations(ObjectOperations):
+    """Calls other objects at a time, after a delay, or again and again. Each job has a name, so any number of programs
+    can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
+    "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is one
+    call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its object. A job
+    never runs twice at the same time. A call that has no answer after a minute fails. Times are those of the host's
+    clock."""
+
+    def after(self, name: str, delay: float, call: ObjectCall) -> bool:
+        """Makes the call once, delay from now, at most 10 years. Returns false and changes nothing if a job with this
+        name waits to make the same call once. Otherwise as at."""
+        return self._call("after", name, in_ms(delay), call)
+
+    def at(self, name: str, time: float, call: ObjectCall) -> bool:
+        """Makes the call once, at a time in seconds since 1970; at once if that has passed. The job is forgotten when
+        it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns false and
+        changes nothing if the same job waits already; another job with this name is replaced."""
+        return self._call("at", name, in_ms(time), call)
+
+    def cron(self, name: str, expression: str, call: ObjectCall, zone: str = 'UTC', missed: str = 'once') -> bool:
+        """Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
+        month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
+        runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as if
+        the clocks had not changed. Otherwise as every."""
+        return self._call("cron", name, expression, call, zone, missed)
+
+    def every(self, name: str, every: float, call: ObjectCall, missed: str = 'once') -> bool:
+        """Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed,
+        the job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
+        Returns false and changes nothing if the same job exists already; another job with this name is replaced."""
+        return self._call("every", name, in_ms(every), call, missed)
+
+    def job(self, name: str) -> ScheduledJob:
+        """Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
+        it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
+        name."""
+        return self._call("job", name)
+
+    def jobs(self, after: str = '', most: int = 100) -> List[ScheduledJob]:
+        """Returns the jobs whose names come after the given one, sorted by name. Returns at most 10,000, and fewer if
+        they are large: go on after the last name."""
+        return self._call("jobs", after, most)
+
+    def remove(self, name: str) -> bool:
+        """Removes a job. A call that it makes now goes on. Returns false if there is no job with this name."""
+        return self._call("remove", name)
+
+    def size(self) -> int:
+        """Returns the number of jobs."""
+        return self._call("size")
 
 
 class SemaphoreOperations(ObjectOperations):

@@ -1,31 +1,55 @@
 """The proxies of all types for asyncio. They have every operation of their type, as a coroutine."""
 # mypy: disable-error-code="no-any-return"
 import asyncio
+import itertools
 import time
 import weakref
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
-from .aio_proxy import Answer, Proxy
+from .aio_holds import Held
+from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
 from .times import in_ms
-from .values import encoded_named
+from .values import encoded, encoded_named
 
 K = TypeVar("K")
 V = TypeVar("V")
-_tasks: "weakref.WeakKeyDictionary[Any, str]" = weakref.WeakKeyDictionary()
-_last = 0
 
 
-def _holder() -> str:
-    """Names the running task for the host: a lock belongs to one."""
-    global _last
+class _Holder:
+    """A task, as the host knows it: locks belong to one. What it holds when it ends is released, because nobody else
+    can do that."""
+
+    numbers = itertools.count(1)
+
+    def __init__(self, task: Any) -> None:
+        self.name = "a%d" % next(self.numbers)
+        self.held: DictOf[Tuple[Any, str, str], int] = {}  # how often, by the connection, the prefix, what releases it
+        task.add_done_callback(self.free)
+
+    def count(self, line: Any, prefix: str, op: str, change: int) -> None:
+        lock = line, prefix, op
+        count = self.held.pop(lock, 0) + change
+        if count > 0:
+            self.held[lock] = count
+
+    def free(self, task: Any) -> None:
+        for (line, prefix, op), count in self.held.items():
+            if not line.closed:
+                line.free(prefix, op, '","args":[],"holder":"%s"' % self.name, count)
+
+
+_tasks: "weakref.WeakKeyDictionary[Any, _Holder]" = weakref.WeakKeyDictionary()
+
+
+def _holder() -> _Holder:
+    """The running task."""
     task = asyncio.current_task()
-    name = _tasks.get(task)
-    if name is None:
-        _last += 1
-        name = _tasks[task] = "a%d" % _last
-    return name
+    holder = _tasks.get(task)
+    if holder is None:
+        holder = _tasks[task] = _Holder(task)
+    return holder
 
 
 class Inner:
@@ -97,6 +121,14 @@ class Queue(operations.QueueOperations[V]):
 
     __slots__ = ()
 
+    def put(self, item: V, timeout: Optional[float] = None, delay: float = 0, key: Optional[str] = None,
+            keep_key: float = 0) -> Answer[Optional[bool]]:
+        """Adds an item. Waits while the queue is full; fails with queue.Full when the timeout is over. With a delay,
+        the item can be taken only after so many seconds. With a key, returns whether it was added: see put_unique."""
+        if key is not None:
+            return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
+        return self._call("put", item, in_ms(timeout), in_ms(delay))
+
     async def __aiter__(self) -> AsyncIterator[V]:
         while True:
             yield await self._call("get")
@@ -114,15 +146,61 @@ class Event(operations.EventOperations):
     __slots__ = ()
 
 
-class _Held(Proxy):
-    """Locks and semaphores. What a task holds is its own: no other task can release it, unless the object was made with
-    owned=False, as those without a name are."""
+class _Owned(Proxy):
+    """What a task acquires is its own: no other task can release it, unless the object was made with owned=False, as
+    those without a name are. It is released when the task ends."""
 
     __slots__ = ()
 
-    async def _call(self, op: str, *args: Any) -> Any:
+    def _call(self, op: str, *args: Any) -> Answer[Any]:
+        return self._by_task(op, args)
+
+    async def _by_task(self, op: str, args: Tuple[Any, ...]) -> Any:
         await self
-        return await Proxy._call(self._with(_tail='%s,"holder":"%s"' % (self._tail, _holder())), op, *args)
+        holder = _holder()
+        tail = '%s,"holder":"%s"' % (self._tail, holder.name)
+        if op[:7] == "release":
+            try:
+                return await self._line.release(self._prefix, op, '","args":' + encoded(args) + tail,
+                                                self._at.incarnation, self._is_owned())
+            finally:
+                self._count(holder, op, -self._permits(args))
+        asked = time.monotonic()
+        result = await Proxy._call(self._with(_tail=tail), op, *args)
+        if result is True and op[:7] == "acquire":
+            self._count(holder, "release" + op[7:], self._permits(args))
+        elif op == "downgrade":
+            self._count(holder, "release_write", -1)
+            self._count(holder, "release_read", 1)
+        elif op[:5] == "lease" and isinstance(result, dict):
+            return Held(self, result, asked, "release" + op[5:])
+        return result
+
+    def _count(self, holder: "_Holder", op: str, change: int) -> None:
+        """The running task has acquired something, which this operation releases, or has released it."""
+        if self._is_owned():
+            holder.count(self._line, self._prefix, op, change)
+
+    def _is_owned(self) -> bool:
+        """Whether it belongs to the task that has acquired it."""
+        return self._at.name[:1] != "~"
+
+    def _permits(self, args: Tuple[Any, ...]) -> int:
+        """How many permits an operation with these arguments acquires or releases."""
+        return 1
+
+
+class _Held(_Owned):
+    """Locks and semaphores."""
+
+    __slots__ = ()
+
+    async def held(self) -> Optional[Held]:
+        """What the running task has of it now; None if it has nothing."""
+        token = await self._call("token")
+        if token is None:
+            return None
+        return Held(self, {"token": token, "lease_ms": 0, "waited_ms": 0}, time.monotonic(), "release")
 
     async def __aenter__(self) -> bool:
         return await self._call("acquire")
@@ -154,8 +232,15 @@ class Semaphore(_Held, operations.SemaphoreOperations):
 
     __slots__ = ()
 
+    def _permits(self, args: Tuple[Any, ...]) -> int:
+        return args[0] if args else 1
 
-class BoundedSemaphore(_Held, operations.BoundedSemaphoreOperations):
+    async def locked(self) -> bool:
+        """Whether no permit is free."""
+        return await self.available() == 0
+
+
+class BoundedSemaphore(Semaphore):
     """A semaphore that never has more permits than at first."""
 
     __slots__ = ()
@@ -197,8 +282,9 @@ class Condition(_Held, operations.ConditionOperations):
 
 
 def _condition(lock: Proxy, name: str) -> Condition:
-    async def find(condition: Proxy) -> None:
-        condition._found((await lock)._at)
+    async def find() -> Found:
+        await lock
+        return lock._at, lock._life, lock._asked
     made = Condition(lock._line, None, find)
     made._name = name
     return made
@@ -234,6 +320,12 @@ class Latch(operations.LatchOperations):
     __slots__ = ()
 
 
+class Limiter(operations.LimiterOperations):
+    """So many permits in any window of a time, for all callers together."""
+
+    __slots__ = ()
+
+
 class _Side:
     """One side of a read-write lock."""
 
@@ -247,10 +339,13 @@ class _Side:
         await self.lock._call("release_" + self.side)
 
 
-class RWLock(_Held, operations.RwlockOperations):
+class RWLock(_Owned, operations.RwlockOperations):
     """A lock that many read under, or one writes under: `async with lock.read: …`, `async with lock.write: …`."""
 
     __slots__ = ()
+
+    def _is_owned(self) -> bool:
+        return True
 
     @property
     def read(self) -> _Side:
@@ -261,6 +356,12 @@ class RWLock(_Held, operations.RwlockOperations):
     def write(self) -> _Side:
         """The lock for the one who writes."""
         return _Side(self, "write")
+
+
+class Schedule(operations.ScheduleOperations):
+    """Calls of other objects at a time, after a delay, or again and again."""
+
+    __slots__ = ()
 
 
 class Topic(operations.TopicOperations[V]):
@@ -301,6 +402,7 @@ class Remote(Proxy):
 
 classes: DictOf[str, Type[Proxy]] = {
     "": Remote, "array": Array, "barrier": Barrier, "bounded_semaphore": BoundedSemaphore, "condition": Condition,
-    "counter": Counter, "dict": Dict, "event": Event, "joinable_queue": JoinableQueue, "latch": Latch, "list": List,
-    "lock": Lock, "namespace": Namespace, "pool": Workers, "queue": Queue, "rlock": RLock, "rwlock": RWLock,
-    "semaphore": Semaphore, "set": Set, "topic": Topic, "value": Value}
+    "counter": Counter, "dict": Dict, "event": Event, "joinable_queue": JoinableQueue, "latch": Latch,
+    "limiter": Limiter, "list": List, "lock": Lock, "namespace": Namespace, "pool": Workers, "queue": Queue,
+    "rlock": RLock, "rwlock": RWLock, "schedule": Schedule, "semaphore": Semaphore, "set": Set,
+    "topic": Topic, "value": Value}

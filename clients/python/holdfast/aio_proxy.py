@@ -1,12 +1,16 @@
 """Proxies for asyncio. Each method is a coroutine."""
-from typing import Any, Callable, Coroutine, Generator, Optional, TypeVar
+import asyncio
+from typing import Any, Callable, Coroutine, Generator, Optional, Tuple, TypeVar
 
-from .protocol import prefix_of
+from .errors import HoldfastError, NoSuchObject, ObjectGone
+from .protocol import INCARNATION, Call, prefix_of
+from .proxy import HOST_PREFIX, Asked, Life, say_why
 from .values import Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
 V = TypeVar("V")
 Answer = Coroutine[Any, Any, V]
+Found = Tuple[Reference, Optional[Life], Optional[Asked]]  # an object, and how the program has got it
 
 
 class Proxy:
@@ -14,48 +18,80 @@ class Proxy:
 
     The host makes or finds the object when you `await` the proxy, or with its first call."""
 
-    __slots__ = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_making", "__weakref__")
+    __slots__ = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_asked", "_making", "__weakref__")
     _line: Any
     _at: Reference
     _prefix: str
     _tail: str
     _timeout: Optional[float]
-    _life: Any
-    _making: Optional[Callable[["Proxy"], Answer[None]]]
+    _life: Optional[Life]
+    _asked: Optional[Asked]
+    _making: Optional[Callable[[], Answer[Found]]]
 
     def __init__(self, line: Any, at: Optional[Reference],
-                 making: Optional[Callable[["Proxy"], Answer[None]]] = None) -> None:
-        """@param making: finds the object, and sets `_found`; None if it is known"""
-        self._line, self._tail, self._timeout, self._life, self._making = line, "", None, None, making
+                 making: Optional[Callable[[], Answer[Found]]] = None) -> None:
+        """@param making: finds the object; None if it is known"""
+        self._line, self._tail, self._timeout, self._making = line, "", None, making
         if at is not None:
-            self._found(at)
+            self._found((at, None, None))
 
-    def _found(self, at: Reference) -> None:
-        self._at, self._prefix, self._making = at, prefix_of(at.name or None), None
+    def _found(self, found: Found) -> None:
+        self._at, self._life, self._asked = found
+        self._prefix, self._making = prefix_of(self._at.name or None), None
 
     def __await__(self: P) -> Generator[Any, Any, P]:
         if self._making is not None:
-            yield from self._making(self).__await__()
+            self._found((yield from self._making().__await__()))
         return self
 
-    async def _call(self, op: str, *args: Any) -> Any:
-        if self._making is not None:
-            await self._making(self)
-        return await self._line.call(
-            self._prefix, op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail, self._timeout)
+    def _call(self, op: str, *args: Any) -> Answer[Any]:
+        return self._run(op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail)
 
-    async def _send(self, op: str, arguments: str) -> Any:
+    def _send(self, op: str, arguments: str) -> Answer[Any]:
+        return self._run(op, '","args":' + arguments + self._tail)
+
+    async def _run(self, op: str, rest: str) -> Any:
         if self._making is not None:
-            await self._making(self)
-        return await self._line.call(self._prefix, op, '","args":' + arguments + self._tail, self._timeout)
+            self._found(await self._making())
+        line, call = self._line, Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+        line.post(call)  # as line.call() does, which would be one more coroutine
+        try:
+            await call.wake
+        except asyncio.CancelledError:
+            line._abandon(call)
+            raise
+        try:
+            result = line.received_by_program(call)
+        except (NoSuchObject, ObjectGone) as error:
+            if not await self._made_again(op, error):
+                raise
+            return await line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+        if self._asked is not None:
+            self._asked.begun = line.session.begun
+        return result
+
+    async def _made_again(self, op: str, error: HoldfastError) -> bool:
+        """The object is not there. @return whether it is again, and the call has not run"""
+        asked, line, at = self._asked, self._line, self._at
+        if asked is None or op == "drop":
+            return say_why(at, op, error)
+        again = asked.can_make(line, error)
+        try:
+            arguments = encoded((asked.type, at.name, asked.options) if again else (at.name,))
+            made = await line.call(HOST_PREFIX, "create" if again else "find", '","args":' + arguments)
+        except HoldfastError:
+            return False
+        at.incarnation, asked.begun = made["incarnation"], line.session.begun
+        if again and asked.fill is not None and made["created"]:
+            await self._send(*asked.fill)
+        return again
 
     def _with(self: P, **changes: Any) -> P:
         """A proxy of the same object that calls it in another way."""
-        if self._making is not None:
-            raise TypeError("await %r first" % self)
         other = object.__new__(type(self))
-        for name in ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_making"):
-            setattr(other, name, changes.get(name, getattr(self, name)))
+        for name in FIELDS:
+            if name in changes or hasattr(self, name):  # some are not known before the object is found
+                setattr(other, name, changes.get(name, getattr(self, name, None)))
         return other
 
     def _holdfast_reference(self) -> Reference:
@@ -71,3 +107,15 @@ class Proxy:
     def __repr__(self) -> str:
         return "<aio.%s %s>" % (type(self).__name__, "not made yet" if self._making is not None
                                 else "'%s' at %s:%d" % ((self._at.name,) + self._line.settings.addresses[0]))
+
+
+FIELDS = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_asked", "_making")  # of every proxy
+
+
+def pinned(proxy: P) -> P:
+    """The same as holdfast.pinned()."""
+    if proxy._making is not None:
+        raise TypeError("await %r first" % proxy)
+    if INCARNATION in proxy._tail or not proxy._at.incarnation:
+        return proxy
+    return proxy._with(_tail=proxy._tail + INCARNATION + str(proxy._at.incarnation), _asked=None)

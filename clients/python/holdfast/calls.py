@@ -1,17 +1,19 @@
 """Other ways to call an object: with a deadline, guarded by a lock, many at a time, all or none."""
 import json
 from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional
-from typing import Tuple, Type, TypeVar, Union
+from typing import Type, TypeVar, Union, overload
 
-from .protocol import Call
+from .errors import HoldfastError, ObjectGone, StaleToken, Unknown
+from .protocol import INCARNATION, Call
 from .times import in_ms
 
 if TYPE_CHECKING:
-    from .holds import Held
+    from .aio_proxy import Proxy as AioProxy
+    from .holds import Watched
+    from .proxy import Proxy
 
 P = TypeVar("P")
 V = TypeVar("V")
-MOST_TOGETHER = 100  # calls of a pipeline that are sent at once
 
 
 def within(proxy: P, seconds: float) -> P:
@@ -20,11 +22,36 @@ def within(proxy: P, seconds: float) -> P:
     return proxy._with(_timeout=seconds)  # type: ignore[attr-defined,no-any-return]
 
 
-def guarded(proxy: P, held: "Held") -> P:
+def guarded(proxy: P, held: "Watched") -> P:
     """A proxy of the same object whose calls say by which lock they are protected. The object refuses them with
     StaleToken once a later holder of that lock has called it: `guarded(stock, held).add(-1)`"""
     guard = ',"guard":{"lock":%s,"token":%d}' % (json.dumps(held.lock._at.name), held.token)
-    return proxy._with(_tail=proxy._tail + guard)  # type: ignore[attr-defined,no-any-return]
+    return proxy._with(_tail=proxy._tail + guard, _line=_Guarded(proxy._line, held))  # type: ignore
+
+
+class _Guarded:
+    """A connection for calls under a lock. It refuses them as soon as the program knows that it has lost the lock."""
+
+    def __init__(self, line: Any, held: "Watched") -> None:
+        self._line, self._held = line, held
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._line, name)
+
+    def call(self, prefix: str, op: str, *rest: Any) -> Any:
+        self._check(Call(prefix, op, "", None))
+        return self._line.call(prefix, op, *rest)
+
+    def post(self, call: Call) -> None:
+        """As a connection for asyncio."""
+        self._check(call)
+        self._line.post(call)
+
+    def _check(self, call: Call) -> None:
+        how = self._held.lost
+        if how is not None:
+            raise StaleToken("%s did not run: the lock '%s', which guards it, is no longer held (%s)"
+                             % (call, self._held.lock._at.name, how))
 
 
 class Answer(Generic[V]):
@@ -40,62 +67,6 @@ class Answer(Generic[V]):
 
     def __bool__(self) -> bool:
         raise TypeError("this is an answer to come; ask for its result()")
-
-
-class Pipeline:
-    """Sends calls without waiting for their answers.
-
-        with manager.pipeline() as later:
-            price = later(prices).get("apple")
-            later(jobs).put("a job")
-        print(price.result())
-
-    Calls of one object run in their order. At the end, the block waits for all answers, and raises the first error that
-    nobody has asked for."""
-
-    def __init__(self, line: Any) -> None:
-        self.settings, self._line = line.settings, line
-        self._unsent: List[Call] = []
-        self._answers: List[Tuple[Call, Answer[Any]]] = []
-
-    def __call__(self, proxy: Any) -> Any:
-        """The same object; its methods return an Answer."""
-        return proxy._with(_line=self)
-
-    def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None) -> Answer[Any]:
-        """What proxies call."""
-        call = Call(prefix, op, rest, timeout)
-        answer: Answer[Any] = Answer(lambda: self._result(call))
-        self._unsent.append(call)
-        self._answers.append((call, answer))
-        if len(self._unsent) >= MOST_TOGETHER:
-            self._flush()
-        return answer
-
-    def _flush(self) -> None:
-        unsent, self._unsent = self._unsent, []
-        self._line.start_all(unsent)
-
-    def _result(self, call: Call) -> Any:
-        if self._unsent:
-            self._flush()
-        return self._line.result(call)
-
-    def __enter__(self) -> "Pipeline":
-        return self
-
-    def __exit__(self, *error: Any) -> None:
-        self._flush()
-        first: Optional[BaseException] = None
-        for _, answer in self._answers:
-            if not answer._seen:
-                try:
-                    value = answer.result()
-                    answer._get = lambda value=value: value  # type: ignore[misc]
-                except Exception as failure:
-                    first = first or failure
-        if first is not None and error[0] is None:
-            raise first
 
 
 class Batch(Generic[P]):
@@ -124,27 +95,16 @@ class Batch(Generic[P]):
             raise RuntimeError("the batch has not run; it does at the end of its 'with' block")
         return self._results[number]
 
-    def _collecting(self) -> P:
-        kind = type(self._proxy)
-        if kind not in _collectors:
-            _collectors[kind] = type(kind.__name__, (_Collector, kind), {"__slots__": ("_batch",)})
-        collector = object.__new__(_collectors[kind])
-        for name in ("_line", "_at", "_prefix", "_tail", "_timeout", "_life"):
-            object.__setattr__(collector, name, getattr(self._proxy, name))
-        object.__setattr__(collector, "_making", None)
-        object.__setattr__(collector, "_batch", self)
-        return collector  # type: ignore[no-any-return]
-
-    def __enter__(self) -> P:
-        return self._collecting()
+    def __enter__(self) -> Any:
+        return collecting(self._proxy, self)
 
     def __exit__(self, *error: Any) -> None:
         if error[0] is None and self._calls:
             self._results = self._proxy._call("batch", self._calls)
 
-    async def __aenter__(self) -> P:
+    async def __aenter__(self) -> Any:
         await self._proxy
-        return self._collecting()
+        return collecting(self._proxy, self)
 
     async def __aexit__(self, *error: Any) -> None:
         if error[0] is None and self._calls:
@@ -161,6 +121,20 @@ class _Collector:
 
 
 _collectors: Dict[Type[Any], Any] = {}
+
+
+def collecting(proxy: Any, batch: Any) -> Any:
+    """The same proxy, whose calls are added to the batch."""
+    kind = type(proxy)
+    if kind not in _collectors:
+        _collectors[kind] = type(kind.__name__, (_Collector, kind), {"__slots__": ("_batch",)})
+    collector = object.__new__(_collectors[kind])
+    for name in ("_line", "_at", "_prefix", "_tail", "_timeout", "_life"):
+        if hasattr(proxy, name):  # some are not known before the object is found
+            object.__setattr__(collector, name, getattr(proxy, name))
+    object.__setattr__(collector, "_making", None)
+    object.__setattr__(collector, "_batch", batch)
+    return collector
 
 
 def batch(proxy: P) -> Batch[P]:
@@ -184,36 +158,87 @@ class State(NamedTuple):
     facts: Optional[List[Fact]]
 
 
-def _changes(page: Dict[str, Any]) -> Iterator[Union[Fact, State]]:
-    gap = page["gap"]
-    if gap is not None:
-        state = gap["state"]
-        yield State(gap["number"], None if state is None else [
-            Fact(gap["number"], each["fact"], each["parts"]) for each in state])
-    for each in page["facts"]:
-        yield Fact(each["number"], each["fact"], each["parts"])
+class Successor(State):
+    """The same, at another object: the one that was watched is gone, and its name has this one now."""
+
+    __slots__ = ()
 
 
-def watch(proxy: Any, after: Optional[int] = None, timeout: Optional[float] = None) -> Iterator[Union[Fact, State]]:
+class _Watch:
+    """Where a watch is. It goes on at the next object of the name, unless the proxy means one object."""
+
+    def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[float]) -> None:
+        self.proxy, self.timeout = proxy, in_ms(timeout)
+        self.at = 0 if after is None else after + 1
+        self.life = 0  # the object; 0 for the one that has the name now
+        self.lost: Optional[HoldfastError] = None  # why the last one cannot be watched
+
+    def ask(self) -> Any:
+        """Calls the object."""
+        proxy = self.proxy
+        if self.life and INCARNATION not in proxy._tail:
+            proxy = proxy._with(_tail=proxy._tail + INCARNATION + str(self.life), _asked=None)
+        return proxy._call("facts", self.at, 1024, self.timeout)
+
+    def failed(self, error: HoldfastError) -> None:
+        """Returns if it is worth to ask again."""
+        if self.lost is not None or INCARNATION in self.proxy._tail:
+            raise self.lost or error
+        if isinstance(error, ObjectGone) and self.life:
+            self.lost, self.life, self.at = error, 0, 0
+        elif not isinstance(error, Unknown) or self.proxy._line.stream is None:
+            raise error
+        # else the session was lost: reading again does no harm
+
+    def changes(self, page: Dict[str, Any]) -> Iterator[Union[Fact, State]]:
+        """What the object has answered."""
+        gap = page["gap"]
+        if gap is not None:
+            state = gap["state"]
+            yield (State if self.lost is None else Successor)(gap["number"], None if state is None else [
+                Fact(gap["number"], each["fact"], each["parts"]) for each in state])
+        for each in page["facts"]:
+            yield Fact(each["number"], each["fact"], each["parts"])
+        self.at, self.life, self.lost = page["next"], page["incarnation"], None
+
+
+@overload
+def watch(proxy: "AioProxy", after: Optional[int] = None,
+          timeout: Optional[float] = None) -> AsyncIterator[Union[Fact, State]]: ...
+
+
+@overload
+def watch(proxy: "Proxy", after: Optional[int] = None,
+          timeout: Optional[float] = None) -> Iterator[Union[Fact, State]]: ...
+
+
+def watch(proxy: Any, after: Optional[int] = None, timeout: Optional[float] = None) -> Any:
     """All changes of an object, in order and without omissions. Begins with its state, or behind the fact with the
-    number `after`. Ends when nothing changes for so many seconds."""
-    at = 0 if after is None else after + 1
-    while True:
-        page = proxy._call("facts", at, 1024, in_ms(timeout))
-        if not page["facts"] and page["gap"] is None:
-            return
-        yield from _changes(page)
-        at = page["next"]
+    number `after`. Ends when nothing changes for so many seconds. If the name gets another object, goes on there with a
+    Successor. With a proxy for asyncio: `async for change in watch(prices)`"""
+    return (_awatched if hasattr(proxy, "__await__") else _watched)(_Watch(proxy, after, timeout))
 
 
-async def awatch(proxy: Any, after: Optional[int] = None,
-                 timeout: Optional[float] = None) -> AsyncIterator[Union[Fact, State]]:
-    """The same for a proxy for asyncio: `async for change in aio.watch(prices)`"""
-    at = 0 if after is None else after + 1
+def _watched(watch: _Watch) -> Iterator[Union[Fact, State]]:
     while True:
-        page = await proxy._call("facts", at, 1024, in_ms(timeout))
+        try:
+            page = watch.ask()
+        except HoldfastError as error:
+            watch.failed(error)
+            continue
         if not page["facts"] and page["gap"] is None:
             return
-        for change in _changes(page):
+        yield from watch.changes(page)
+
+
+async def _awatched(watch: _Watch) -> AsyncIterator[Union[Fact, State]]:
+    while True:
+        try:
+            page = await watch.ask()
+        except HoldfastError as error:
+            watch.failed(error)
+            continue
+        if not page["facts"] and page["gap"] is None:
+            return
+        for change in watch.changes(page):
             yield change
-        at = page["next"]

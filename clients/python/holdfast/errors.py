@@ -1,6 +1,7 @@
 """The errors of a Holdfast host. Most are also the errors that Python's own types raise in the same case."""
 import builtins
 import queue
+import re
 import threading
 from typing import Any, Dict, Optional, Tuple, Type
 
@@ -75,6 +76,21 @@ class Unavailable(HoldfastError, ConnectionError):
 
 class Unknown(HoldfastError, ConnectionError):
     """Nobody can know whether the call ran."""
+
+
+class Replaced(Unknown, ObjectGone):
+    """A call was repeated after a broken connection, but its object is gone. It may have run before. It never runs on
+    another object that has the name now."""
+
+
+# What hosts say to a call that came after the end of its object. Other objects may be gone, too, such as a worker's.
+_CAME_LATE = re.compile("this reference means an earlier object "
+                        "|.*' is gone; ask for the name|.*' was lost with its node, ", re.DOTALL)
+
+
+def came_late(error: HoldfastError) -> bool:
+    """Whether the object had ended before the call came, so that it cannot have run this time."""
+    return isinstance(error, ObjectGone) and _CAME_LATE.match(str(error)) is not None
 
 
 class Failed(HoldfastError):

@@ -10,12 +10,8 @@ if TYPE_CHECKING:
     from .results import Hold
 
 
-class Held:
-    """A hold of a lock, a semaphore or one side of a read-write lock. Usable from any thread, but only the one that has
-    acquired the lock can renew or release it.
-
-    `token` is greater than that of every earlier holder. `guarded(proxy, held)` sends it with each call, so that
-    objects refuse whoever has lost the lock."""
+class Watched:
+    """A hold, and how it ends. `token` is greater than that of every earlier holder of the lock."""
 
     def __init__(self, lock: Any, hold: "Hold", asked: float) -> None:
         """@param asked: when the call that got it was sent"""
@@ -83,6 +79,14 @@ class Held:
             for each in told:
                 each(how)
 
+
+class Held(Watched):
+    """A hold of a lock, a semaphore or one side of a read-write lock. Usable from any thread, but only the one that has
+    acquired the lock can renew or release it.
+
+    `token` is greater than that of every earlier holder. `guarded(proxy, held)` sends it with each call, so that
+    objects refuse whoever has lost the lock."""
+
     def renew(self, lease: float = 30.0) -> None:
         """The lease ends in so many seconds from now, unless it would have ended later. Fails with NotOwner when the
         lock is lost."""
@@ -90,7 +94,7 @@ class Held:
         self._measure(self.lock._call("renew", in_ms(lease)), asked)
 
     def release(self) -> None:
-        """Gives the lock back."""
+        """Gives the lock back. If the host does not answer, that goes on in the background."""
         self._end("released")
         self.lock._call(self.lock._releasing())
 

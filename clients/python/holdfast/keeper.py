@@ -1,13 +1,15 @@
 """The background thread of a connection. It runs only while the program must hear of something without waiting."""
+import socket
 import sys
 import threading
 import time
 import weakref
-from typing import TYPE_CHECKING, Callable, List, Optional
+from typing import TYPE_CHECKING, Callable, List, Optional, Tuple
 
 if TYPE_CHECKING:
     from .sync import Connection
 
+PAUSE_S = 0.5  # how long a fork waits for the thread
 IDLE_S = 10.0  # how long the thread stays when it has nothing to do
 
 
@@ -22,34 +24,64 @@ class Keeper:
         self.on_tick: List[Callable[[], None]] = []  # called about once a second
         self.thread: Optional[threading.Thread] = None
         self.wanted = threading.Event()
+        self.alarm: Tuple[socket.socket, ...] = ()  # wakes the thread where it waits for the host
+        self.paused = False
 
     def count(self, holds: int = 0, promises: int = 0) -> None:
         """Adds to the counts."""
         with self.lock:
             self.holds = max(0, self.holds + holds)
             self.promises = max(0, self.promises + promises)
-            if holds + promises > 0 and self.thread is None:
+            if self.holds + self.promises > 0 and self.thread is None:
                 self.thread = threading.Thread(target=self.run, daemon=True, name="holdfast")
                 self.thread.start()
         if promises > 0:
             self.wanted.set()
 
+    def pause(self) -> None:
+        """Ends the thread for a moment, if it is not in the middle of something."""
+        thread = self.thread
+        if thread is not None and thread is not threading.current_thread():
+            self.paused = True
+            self.wanted.set()
+            try:
+                for end in self.alarm[1:]:
+                    end.send(b"!")
+            except OSError:
+                pass  # it is ending already
+            thread.join(PAUSE_S)
+
+    def go_on(self) -> None:
+        """Starts it again."""
+        if self.paused:
+            self.paused = False
+            if self.thread is not None:  # it was busy for too long
+                self.alarm[0].recv(1)
+            self.count()
+
+    def silence(self) -> None:
+        """Closes the alarm."""
+        ends, self.alarm = self.alarm, ()
+        for end in ends:
+            end.close()
+
     def rest(self, seconds: float) -> None:
         """Waits until something is promised."""
         self.wanted.clear()
-        if self.promises == 0:
+        if self.promises == 0 and not self.paused:
             self.wanted.wait(seconds)
 
     def run(self) -> None:
         """What the thread does."""
-        idle_since = time.monotonic()
+        self.alarm, idle_since = socket.socketpair(), time.monotonic()
         while True:
             connection = self.connection()
             with self.lock:
                 needed = self.holds + self.promises > 0
                 if needed:
                     idle_since = time.monotonic()
-                if connection is None or connection.closed or time.monotonic() - idle_since > IDLE_S:
+                if connection is None or connection.closed or self.paused or time.monotonic() - idle_since > IDLE_S:
+                    self.silence()
                     self.thread = None
                     return
             if needed:

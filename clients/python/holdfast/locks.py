@@ -1,19 +1,19 @@
 """The proxies of locks, and of all that callers wait for."""
 # mypy: disable-error-code="no-any-return,override,misc"
 import time
-from typing import Any, Callable, Optional, Tuple
+from typing import Any, Callable, Optional, Tuple, overload
 
-from . import _operations as operations
+from . import _operations as operations, natives
 from .errors import Unavailable
 from .holds import Held
 from .proxy import Proxy, holders
 from .times import in_ms, patience_of
-from .values import Reference
+from .values import Reference, encoded
 
 WORKERS = "workers"  # the host's object that has the attached workers
 
 
-class Event(operations.EventOperations):
+class Event(operations.EventOperations, natives.Event):
     """A flag that any number of threads and processes wait for."""
 
     __slots__ = ()
@@ -23,33 +23,74 @@ class Event(operations.EventOperations):
         return self._call("await", None if timeout is None else max(0, in_ms(timeout)))
 
 
-class _Held(Proxy):
-    """Locks and semaphores. What a thread holds is its own: no other thread can release it, unless the object was made
-    with owned=False, as those without a name are."""
+def _by(holder: str) -> str:
+    return ',"holder":"%s"' % holder
+
+
+class _Owned(Proxy):
+    """What a thread acquires is its own: no other thread can release it, unless the object was made with owned=False,
+    as those without a name are. It is released when the thread ends."""
 
     __slots__ = ()
 
     def _call(self, op: str, *args: Any) -> Any:
-        return self._with(_tail='%s,"holder":"%s"' % (self._tail, holders.mine()))._plain_call(op, *args)
+        if op[:7] == "release":
+            return self._give_back(op, *args)
+        result = Proxy._call(self._with(_tail=self._tail + _by(holders.mine.name)), op, *args)
+        if result is True and op[:7] == "acquire":
+            self._count("release" + op[7:], self._permits(args))
+        elif op == "downgrade":
+            self._count("release_write", -1)
+            self._count("release_read", 1)
+        return result
 
-    def _plain_call(self, op: str, *args: Any) -> Any:
-        return super()._call(op, *args)
+    def _give_back(self, op: str, *args: Any) -> Any:
+        """Releases it. If the host does not answer, that goes on in the background."""
+        try:
+            return self._line.release(self._prefix, op, '","args":' + encoded(args) + self._tail
+                                      + _by(holders.mine.name), self._at.incarnation, self._is_owned())
+        finally:
+            self._count(op, -self._permits(args))
+
+    def _count(self, op: str, change: int) -> None:
+        """The calling thread has acquired something, which this operation releases, or has released it."""
+        if self._is_owned():
+            self._line.keeper.count(holds=change)
+            holders.mine.count(self._line, self._prefix, op, change)
+
+    def _is_owned(self) -> bool:
+        """Whether it belongs to the thread that has acquired it."""
+        return self._at.name[:1] != "~"
+
+    def _permits(self, args: Tuple[Any, ...]) -> int:
+        """How many permits an operation with these arguments acquires or releases."""
+        return 1
+
+
+class _Held(_Owned):
+    """Locks and semaphores."""
+
+    __slots__ = ()
 
     def acquire(self, blocking: bool = True, timeout: Optional[float] = None) -> bool:
         """Waits until the caller has it. Returns false if the timeout is over first."""
-        got = self._acquired(patience_of(blocking, timeout))
-        if got and self._at.name[:1] != "~":
-            self._line.keeper.count(holds=1)
-        return got
+        return self._acquired(patience_of(blocking, timeout))
 
     def _acquired(self, wait: Optional[int]) -> bool:
         return self._call("acquire") if wait is None else self._call("acquire", wait)
 
     def release(self) -> None:
-        """Gives it back."""
-        self._call("release")
-        if self._at.name[:1] != "~":
-            self._line.keeper.count(holds=-1)
+        """Gives it back. If the host does not answer, that goes on in the background."""
+        return self._call(self._releasing())
+
+    @overload
+    def lease(self, lease: float = 30.0, timeout: None = None) -> Held: ...
+
+    @overload
+    def lease(self, lease: float, timeout: float) -> Optional[Held]: ...
+
+    @overload
+    def lease(self, lease: float = 30.0, *, timeout: float) -> Optional[Held]: ...
 
     def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Optional[Held]:
         """Waits until the caller has it, for so many seconds at most. Returns None if the timeout is over first. The
@@ -65,7 +106,9 @@ class _Held(Proxy):
         return "release"
 
     def _condition(self, name: str) -> "Condition":
-        return Condition(self._line, self._at, self._life, name)
+        condition = self._as(Condition)
+        object.__setattr__(condition, "_name", name)
+        return condition
 
     def held(self) -> Optional[Held]:
         """What the calling thread has of it now; None if it has nothing."""
@@ -79,7 +122,7 @@ class _Held(Proxy):
         self.release()
 
 
-class Lock(_Held, operations.LockOperations):
+class Lock(_Held, operations.LockOperations, natives.Lock):
     """A lock that one thread of one process has at a time."""
 
     __slots__ = ()
@@ -91,7 +134,7 @@ class RLock(_Held, operations.RlockOperations):
     __slots__ = ()
 
 
-class Semaphore(_Held, operations.SemaphoreOperations):
+class Semaphore(_Held, operations.SemaphoreOperations, natives.Semaphore):
     """A number of permits."""
 
     __slots__ = ()
@@ -104,30 +147,31 @@ class Semaphore(_Held, operations.SemaphoreOperations):
 
     def release(self, n: int = 1) -> None:
         """Gives back so many permits."""
-        self._call("release", n)
-        if self._at.name[:1] != "~":
-            self._line.keeper.count(holds=-n)
+        return self._call("release", n)
+
+    def _permits(self, args: Tuple[Any, ...]) -> int:
+        return args[0] if args else 1
 
     def locked(self) -> bool:
         """Whether no permit is free."""
         return self._call("available") == 0
 
 
-class BoundedSemaphore(Semaphore):
+class BoundedSemaphore(Semaphore, natives.BoundedSemaphore):
     """A semaphore that never has more permits than at first."""
 
     __slots__ = ()
 
 
-class Condition(_Held, operations.ConditionOperations):
+class Condition(_Held, operations.ConditionOperations, natives.Condition):
     """A condition with a lock of its own, or one of a Lock or RLock that exists."""
 
     __slots__ = ("_name",)
     _name: str
 
-    def __init__(self, line: Any, at: Reference, life: Any = None, name: str = "") -> None:
+    def __init__(self, line: Any, at: Reference, life: Any = None) -> None:
         super().__init__(line, at, life)
-        object.__setattr__(self, "_name", name)
+        object.__setattr__(self, "_name", "")
 
     def _with(self, **changes: Any) -> "Condition":
         other = super()._with(**changes)
@@ -156,19 +200,18 @@ class Condition(_Held, operations.ConditionOperations):
 
     def notify(self, n: int = 1) -> None:
         """Wakes up to n threads that wait."""
-        self._call("signal", n, self._name)
+        return self._call("signal", n, self._name)
 
     def notify_all(self) -> None:
         """Wakes all threads that wait."""
-        self._call("signal_all", self._name)
+        return self._call("signal_all", self._name)
 
 
 def _condition(lock: Tuple[Any, Tuple[Any, ...]], name: str) -> Condition:
-    found = lock[0](*lock[1])
-    return Condition(found._line, found._at, None, name)
+    return lock[0](*lock[1])._condition(name)
 
 
-class Barrier(operations.BarrierOperations):
+class Barrier(operations.BarrierOperations, natives.Barrier):
     """A place where a fixed number of threads or processes wait for each other."""
 
     __slots__ = ()
@@ -235,6 +278,12 @@ class Latch(operations.LatchOperations):
     __slots__ = ()
 
 
+class Limiter(operations.LimiterOperations):
+    """So many permits in any window of a time, for all callers together."""
+
+    __slots__ = ()
+
+
 class _Half(_Held):
     """One side of a read-write lock, to be used as a lock."""
 
@@ -255,25 +304,20 @@ class _Half(_Held):
     def _releasing(self) -> str:
         return "release_" + self._side
 
-    def release(self) -> None:
-        """Gives it back."""
-        self._call("release_" + self._side)
-        self._line.keeper.count(holds=-1)
+    def _is_owned(self) -> bool:
+        return True
 
 
-class RWLock(operations.RwlockOperations):
+class RWLock(_Owned, operations.RwlockOperations):
     """A lock that many read under, or one writes under: `with lock.read: …`, `with lock.write: …`."""
 
     __slots__ = ()
 
-    def _call(self, op: str, *args: Any) -> Any:
-        return _Held._call(self, op, *args)  # type: ignore[arg-type]
-
-    def _plain_call(self, op: str, *args: Any) -> Any:
-        return super()._call(op, *args)
+    def _is_owned(self) -> bool:
+        return True
 
     def _half(self, side: str) -> _Half:
-        half = _Half(self._line, self._at, self._life)
+        half = self._as(_Half)
         object.__setattr__(half, "_side", side)
         return half
 

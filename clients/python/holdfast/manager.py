@@ -1,17 +1,22 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
 import os
-from typing import Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, TypeVar, Union
+from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
 
 from ._operations import HostOperations
-from .calls import Pipeline
+from .calls import guarded
 from .errors import BadArguments
 from .locks import acting_barrier
 from .objects import Objects
+from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of
-from .proxy import HOST, Life, connected, proxy_of
+from .proxy import HOST, Asked, Life, Proxy, connected, named, proxy_of
 from .sync import Connection
-from .values import Reference
+from .together import Together
+from .values import Reference, encoded
+
+if TYPE_CHECKING:
+    from .holds import Watched
 
 M = TypeVar("M", bound="Manager")
 
@@ -20,11 +25,15 @@ class _Objects(Objects):
     """Objects whose proxies are for threads."""
 
     def _make(self, type: str, options: Dict[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
+        filling = None if fill is None else (fill[0], encoded(fill[1:]))
         made = HostOperations(self._line, HOST).create(type, self._name, options)
         at = Reference(made["type"], made["name"], made["incarnation"])
-        proxy = proxy_of(self._line, at, Life(self._line, at.name) if self._name is None else None)
-        if fill is not None and made["created"]:
-            proxy._call(*fill)
+        if self._name is None:
+            proxy = proxy_of(self._line, at, Life(self._line, at.name))
+        else:
+            proxy = named(self._line, at, Asked(type, options, filling, 0))
+        if filling is not None and made["created"]:
+            proxy._send(*filling)
         return proxy
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
@@ -34,7 +43,7 @@ class _Objects(Objects):
             if args or named or self._name is not None:
                 raise
             try:
-                return proxy_of(self._line, _reference(self._line, typeid))
+                return _found(self._line, typeid)
             except LookupError:
                 raise unknown from None
 
@@ -44,9 +53,9 @@ class _Objects(Objects):
         return acting_barrier(self._line, parties, action, timeout)
 
 
-def _reference(line: Any, name: str) -> Reference:
-    found = HostOperations(line, HOST).find(name)
-    return Reference(found["type"], found["name"], found["incarnation"])
+def _found(line: Any, name: str) -> Proxy:
+    made = HostOperations(line, HOST).find(name)
+    return named(line, Reference(made["type"], made["name"], made["incarnation"]), Asked("", {}, None, 0))
 
 
 class Named(_Objects):
@@ -56,17 +65,48 @@ class Named(_Objects):
         self._line, self._name = line, name
 
 
-class Manager(_Objects):
+class Registry:
+    """A manager class, and what was registered with it."""
+
+    _office: Any = None  # the manager class of multiprocessing that has it
+    _named: Any  # the class of what named() returns
+
+    @classmethod
+    def register(cls, typeid: str, callable: Optional[Callable[..., Any]] = None, proxytype: Any = None,
+                 exposed: Optional[Sequence[str]] = None, method_to_typeid: Optional[Dict[str, str]] = None,
+                 create_method: bool = True) -> None:
+        """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
+        attached worker has to offer it."""
+        if callable is None:
+            return  # such a name is looked for when it is called
+        from multiprocessing.managers import SyncManager
+        if "_office" not in vars(cls):
+            cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
+        cls._office.register(typeid, callable, None, exposed, method_to_typeid, create_method)
+        standard = vars(SyncManager)["_registry"].get(typeid, [None])[0]
+        if create_method and callable is not standard and hasattr(cls, typeid):
+            def make(self: Any, /, *args: Any, **named: Any) -> Any:
+                return self._hosted("worker:" + typeid, args, named)
+
+            setattr(cls, typeid, make)  # as in CPython, it replaces the standard type for this class of managers
+            cls._named = type("Named", (cls._named,), {typeid: make})
+
+    @classmethod
+    def _registered(cls) -> Any:
+        return cls._office
+
+
+class Manager(Registry, _Objects):
     """A connection to a Holdfast host, for all threads of this process.
 
     Without an address it starts a host that ends with the program, as multiprocessing.Manager() does."""
 
-    _office: Any = None  # the manager class of multiprocessing that has what was registered
+    _named: Type[Named] = Named
 
     def __init__(self, address: Union[None, str, Address, Sequence[Union[str, Address]]] = None,
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
                  lease: float = 10.0, patience: float = 30.0, instances: Optional[bool] = None,
-                 name: str = "") -> None:
+                 name: str = "", idle: Optional[float] = None) -> None:
         """
         @param address: "host:7870", or several, of which one is used at a time
         @param authkey: the host's key; by default the variable HOLDFAST_AUTHKEY, else the file data/authkey
@@ -77,6 +117,9 @@ class Manager(_Objects):
         @param instances: whether instances of any class are opened. To open one runs code of that class: say True only
             if you trust everybody who has the host's key. By default only for a host that this program has started
         @param name: what the host shows to people; by default the name of the program's file
+        @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs
+            for longer, it loses its locks after the lease. Not for programs with long calls of native code, which may
+            stop all threads
         """
         self._host: Any = None
         if address is None:
@@ -84,7 +127,8 @@ class Manager(_Objects):
             self._host = PrivateHost()
             address, authkey = self._host.bridge, self._host.key
         settings = Settings(addresses_of(address), key_of(authkey), user, tls, lease, patience,
-                            self._host is not None if instances is None else instances, self._host is not None, name)
+                            self._host is not None if instances is None else instances, self._host is not None, name,
+                            idle)
         self._line = connected(Connection, settings)
         try:
             self._line.open()
@@ -106,11 +150,11 @@ class Manager(_Objects):
 
     def named(self, name: str) -> Named:
         """Objects with this name: `m.named("jobs").Queue(maxsize=10)`. All clients of the host find them."""
-        return Named(self._line, name)
+        return self._named(self._line, name)
 
     def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
-        return proxy_of(self._line, _reference(self._line, name))
+        return _found(self._line, name)
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> Any:
@@ -121,26 +165,14 @@ class Manager(_Objects):
             self._host.work(processes)
         return made
 
+    def batch(self, guard: Optional["Watched"] = None) -> Together:
+        """Runs calls of several objects together, all or none; see Together. `guard` is a lock that the program holds:
+        if it has lost the lock, the batch fails with StaleToken."""
+        return Together(self.host if guard is None else guarded(self.host, guard))
+
     def pipeline(self) -> Pipeline:
         """Sends many calls without waiting for each answer; see Pipeline."""
         return Pipeline(self._line)
-
-    @classmethod
-    def register(cls, typeid: str, callable: Optional[Callable[..., Any]] = None, proxytype: Any = None,
-                 exposed: Optional[Sequence[str]] = None, method_to_typeid: Optional[Dict[str, str]] = None,
-                 create_method: bool = True) -> None:
-        """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
-        attached worker has to offer it."""
-        if callable is None:
-            return  # such a name is looked for when it is called
-        if "_office" not in vars(cls):
-            from multiprocessing.managers import SyncManager
-            cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
-        cls._office.register(typeid, callable, None, exposed, method_to_typeid, create_method)
-
-    @classmethod
-    def _registered(cls) -> Any:
-        return cls._office
 
     def connect(self) -> None:
         """Does nothing: a manager is connected from the beginning."""
@@ -155,6 +187,9 @@ class Manager(_Objects):
         self._line.close()
         if self._host is not None:
             self._host.stop()
+
+    def __repr__(self) -> str:
+        return "<%s at %s%s>" % (type(self).__name__, self._line.settings, ", closed" if self._line.closed else "")
 
     def __enter__(self: M) -> M:
         return self

@@ -1,7 +1,7 @@
 """multiprocessing's own Pool, whose tasks are run by all workers of a host."""
+import importlib
 import os
 import queue
-import secrets
 import threading
 from multiprocessing import pool
 from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple
@@ -30,13 +30,15 @@ class Pool(pool.ThreadPool):
 
     Tasks are sent one after the other without waiting for answers; no thread or process of this program runs them."""
 
+    runs_in_workers = True
+    _state = None  # until it has begun: wrong options are refused earlier
+
     def __init__(self, line: Any, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
                  initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> None:
         """@param processes: how many tasks may run at the same time; None for as many as there are workers"""
-        if initializer is not None and not callable(initializer):
-            raise TypeError("initializer must be a callable")
         self._line = line
-        self._first = (secrets.token_hex(8), initializer, tuple(initargs)) if initializer else None
+        worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
+        self._prepared = worker.Preparation(initializer, initargs, maxtasksperchild, not line.settings.private).of
         # while one task runs, the next waits in the host
         self._room = threading.BoundedSemaphore(MOST_SENT if processes is None else max(1, 2 * processes))
         self._sent: Dict[Call, None] = {}
@@ -44,7 +46,7 @@ class Pool(pool.ThreadPool):
         if processes is None:
             offered = line.call(prefix_of(WORKERS), "offered", '"')
             processes = sum(worker["code"] for worker in offered["workers"]) or os.cpu_count() or 1
-        pool.Pool.__init__(self, processes, None, (), maxtasksperchild)
+        pool.Pool.__init__(self, processes)
 
     @staticmethod
     def _repopulate_pool_static(context: Any, process: Any, processes: int, places: List[Any], *ignored: Any) -> None:
@@ -55,16 +57,14 @@ class Pool(pool.ThreadPool):
         self._inqueue: Any = queue.SimpleQueue()
         self._outqueue: Any = queue.SimpleQueue()
         self._quick_get = self._outqueue.get
-        line, room, sent, over, first, answers = (
-            self._line, self._room, self._sent, self._over, self._first, self._outqueue)
+        line, room, sent, over, prepared, answers = (
+            self._line, self._room, self._sent, self._over, self._prepared, self._outqueue)
 
         def put(task: Optional[Tuple[int, int, Any, Tuple[Any, ...], Dict[str, Any]]]) -> None:
             if task is None:
                 return
-            job, index, function, args, named = task
-            if first is not None:
-                from .worker import initialized
-                function, args, named = initialized, first + (function, args, named), {}
+            job, index = task[:2]
+            function, args, named = prepared(*task[2:])
             arguments = encoded((function, list(args), named))  # raises what the caller of the pool should see
             while not room.acquire(timeout=0.1):
                 if over.is_set():

@@ -45,6 +45,8 @@ class PrivateHost:
         self.key = key_of_program()
         self.directory = tempfile.mkdtemp(prefix="holdfast-")
         self.workers: List[Any] = []
+        self.keeper: Optional[threading.Thread] = None  # starts another process for each of them that ends
+        self.stopping = threading.Event()
         self.process = subprocess.Popen(
             command() + ["serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http", "off", "--in-memory",
                          "--data", self.directory, "--end-with-input"],
@@ -88,24 +90,43 @@ class PrivateHost:
             starts: List[Tuple[str, Any]] = [("holdfast-pool", _functions)] * wanted
         else:
             starts = [("holdfast-objects", _objects)]
+            if _can_be_sent(office()._registry):  # what the program registers when it runs, a new process does not have
+                office = office()._registry
         ready, attached = multiprocessing.Pipe(False)
         for name, target in starts:
-            started = multiprocessing.Process(target=target, args=(self.python, self.key, attached, office), name=name,
-                                              daemon=True)
-            started.start()
-            self.workers.append(started)
+            self.workers.append(self._started(name, target, attached, office))
         attached.close()
+        if office is None and self.keeper is None:
+            self.keeper = threading.Thread(target=self._keep, daemon=True)
+            self.keeper.start()
         for _ in starts:
             if not ready.poll(START_S):
                 raise OSError("the workers of the private host did not start")
             ready.recv()
         ready.close()
 
+    def _started(self, name: str, target: Any, attached: Any, office: Any) -> Any:
+        import multiprocessing
+        started = multiprocessing.Process(target=target, args=(self.python, self.key, attached, office), name=name,
+                                          daemon=True)
+        started.start()
+        return started
+
+    def _keep(self) -> None:
+        """Functions may end their process, and so does maxtasksperchild."""
+        while not self.stopping.wait(0.1):
+            for number, worker in enumerate(self.workers):
+                if worker.name == "holdfast-pool" and not worker.is_alive():
+                    self.workers[number] = self._started(worker.name, _functions, None, None)
+
     def stop(self) -> None:
         """Ends the host and its workers. In another process than the one that started it, does nothing."""
         if self.pid != os.getpid():
             return
         atexit.unregister(self.stop)
+        self.stopping.set()
+        if self.keeper is not None:
+            self.keeper.join()
         for worker in self.workers:
             worker.terminate()
         for stream in (self.process.stdin, self.process.stdout):
@@ -120,10 +141,20 @@ class PrivateHost:
 def _once(attached: Any) -> Callable[[], None]:
     """Tells the parent when the worker is attached for the first time."""
     def tell() -> None:
-        if not attached.closed:
+        if attached is not None and not attached.closed:
             attached.send(None)
             attached.close()
     return tell
+
+
+def _can_be_sent(value: Any) -> bool:
+    """A module may also register what cannot be pickled. A new process finds that when it imports the module."""
+    from multiprocessing.reduction import ForkingPickler
+    try:
+        ForkingPickler.dumps(value)
+        return True
+    except Exception:  # whatever the classes do
+        return False
 
 
 def _end_with_parent() -> None:
@@ -146,6 +177,6 @@ def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
     worker: Any = importlib.import_module("holdfast.worker")
     _end_with_parent()
     host = worker.Host(at, key)
-    registry, classes = worker.of_manager(office())
+    registry, classes = worker.of_registry(office if isinstance(office, dict) else office()._registry)
     worker.Objects(host, "objects-%d" % os.getpid(), worker.with_pool(host, registry), classes, ()).run(
         _once(attached))

@@ -8,9 +8,12 @@ import json
 import os
 import sys
 import time
-from typing import Any, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
+from collections import deque
+from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
-from .errors import BY_CODE, Denied, HoldfastError, Timeout, TooLarge, Unavailable, Unknown, error_of
+from .errors import (BY_CODE, Denied, HoldfastError, Replaced, Timeout, TooLarge, Unavailable, Unknown, came_late,
+                     error_of)
+from .traces import API as TRACING, trace_fields
 from .values import Opener, from_json
 
 Address = Tuple[str, int]
@@ -19,8 +22,12 @@ LONGEST_FRAME = 16 << 20  # until the host says what it takes
 MOST_BEHIND = 1_000  # answers that the host remembers because an earlier call still waits
 MOST_OPEN = 1_000
 HANDSHAKE_S = 10.0
+TICK_S = 1.0  # how often a client looks at the time
 GOODBYE_S = 2.0  # how long to try to end the session, so that the host releases at once what it holds
 GOODBYE = "-3"  # the reply address
+
+WRONG_PORT = ("this is the port for %s. holdfast.Manager needs the one that 'holdfast serve' prints as \"bridge\", "
+              "7870 by default")
 
 _scan: Any = getattr(json.JSONDecoder(), "scan_once")  # without a look for white space
 _json = json.JSONEncoder(separators=(",", ":")).encode
@@ -39,9 +46,18 @@ class Settings(NamedTuple):
     instances: bool = False
     private: bool = False  # whether the host belongs to this program
     name: str = ""
+    idle: Optional[float] = None  # how long the program promises to be silent at most
+
+    @property
+    def tick(self) -> float:
+        """How often to look at the time."""
+        return max(0.05, min(TICK_S, self.lease / 8, (self.idle or self.lease) / 4))
+
+    def __str__(self) -> str:
+        return ", ".join("%s:%d" % address for address in self.addresses)
 
     def __repr__(self) -> str:  # without the key
-        return "Settings(%s)" % ", ".join("%s:%d" % address for address in self.addresses)
+        return "Settings(%s)" % (self,)
 
 
 def addresses_of(given: Union[str, Address, Sequence[Union[str, Address]]]) -> Tuple[Address, ...]:
@@ -64,22 +80,32 @@ def addresses_of(given: Union[str, Address, Sequence[Union[str, Address]]]) -> T
 class Call:
     """A call that is under way, or was."""
 
-    __slots__ = ("prefix", "rest", "op", "number", "created", "deadline", "sent", "done", "body", "error", "wake",
-                 "callback", "abandoned", "over")
+    # what most calls never have is set for them all together
+    number = 0
+    sent = 0.0  # when it was last; 0 if it never was
+    done = False  # whether it was answered
+    abandoned = False  # whether the host should cancel it
+    bound = False  # whether it was repeated, and so means the object that it was first sent to
+    errand = False  # whether it is repeated, however long that takes, until it is answered or the session ends
+    over = False  # whether the program has its outcome, or gave up
+    body: Any = None
+    error: Optional[BaseException] = None
+    wake: Any = None
+    callback: Any = None
+    claim: Any = None  # a list with one item, which belongs to the thread that runs the callback
 
-    def __init__(self, prefix: str, op: str, rest: str, timeout: Optional[float]) -> None:
-        self.prefix, self.op, self.rest = prefix, op, rest
-        self.number = 0
+    def __init__(self, prefix: str, op: str, rest: str, timeout: Optional[float], life: int = 0) -> None:
+        """@param life: the incarnation of the object that has the name now; 0 if that is unknown"""
+        if TRACING in sys.modules:
+            rest += trace_fields()
+        self.prefix, self.op, self.rest, self.life = prefix, op, rest, life
         self.created = time.monotonic()
         self.deadline = None if timeout is None else self.created + timeout
-        self.sent = 0.0  # when it was last; 0 if it never was
-        self.done = False  # whether it was answered
-        self.abandoned = False  # whether the host should cancel it
-        self.over = False  # whether the program has its outcome, or gave up
-        self.body: Any = None
-        self.error: Optional[BaseException] = None
-        self.wake: Any = None
-        self.callback: Any = None
+
+    @property
+    def name(self) -> str:
+        """Of the object."""
+        return self.prefix[len(SEND):].partition('"')[0].replace("holdfast.object.", "", 1)
 
     def __str__(self) -> str:
         return "%s() on %s" % (self.op, self.prefix[len(SEND):].partition('"')[0])
@@ -87,6 +113,7 @@ class Call:
 
 SEND = '{"type":"send","address":"'
 REPLY_TO = '","replyAddress":"'
+INCARNATION = ',"incarnation":'  # a field of a call. Arguments do not contain this, because their quotes are escaped
 
 
 def prefix_of(name: Optional[str]) -> str:
@@ -104,9 +131,14 @@ def cancel(call: Call) -> bytes:
     return framed('%sholdfast.cancel","body":{"call":%d}}' % (SEND, call.number))
 
 
-def goodbye() -> bytes:
-    """Ends the session."""
-    return framed('%sholdfast.auth%s%s","body":{"op":"close"}}' % (SEND, REPLY_TO, GOODBYE))
+def received(number: int) -> bytes:
+    """Confirms that the program gets what this call took out of an object."""
+    return framed('%sholdfast.received","body":{"call":%d}}' % (SEND, number))
+
+
+def goodbye(floor: int) -> bytes:
+    """Ends the session. The program has received the answers of all calls below the floor."""
+    return framed('%sholdfast.auth%s%s","body":{"op":"close","floor":%d}}' % (SEND, REPLY_TO, GOODBYE, floor))
 
 
 def _auth(number: int, body: Dict[str, Any]) -> bytes:
@@ -135,15 +167,16 @@ class Frames:
         while size - at >= 4:
             length = int.from_bytes(data[at:at + 4], "big")
             if length > 2 * LONGEST_FRAME:
-                raise ValueError("a frame of %d bytes" % length)
+                raise ValueError(WRONG_PORT % "HTTP" if data[at:at + 4] == b"HTTP" else "a frame of %d bytes" % length)
             end = at + 4 + length
             if end > size:
                 break
             self.rest = data[end:] if end < size else b""  # before anybody can interrupt this
             try:
                 frame, read = _scan(data[at + 4:end].decode(), 0)
-            except StopIteration as error:
-                raise ValueError("a frame that is no JSON") from error
+            except (StopIteration, ValueError) as error:
+                raise ValueError(WRONG_PORT % "multiprocessing.managers" if data[at + 4:at + 15] == b"#CHALLENGE#"
+                                 else "a frame that is no JSON") from error
             if read == 0 or not isinstance(frame, dict):
                 raise ValueError("a frame that is no JSON object")
             yield frame
@@ -159,17 +192,24 @@ class Session:
 
     def __init__(self, settings: Settings, opener: Opener) -> None:
         self.settings, self.opener = settings, opener
-        self.pending: Dict[int, Call] = {}  # by number, the oldest first
+        self.pending: Dict[int, Call] = {}  # the unanswered calls by number, the oldest first
+        self.kept: Dict[int, Call] = {}  # those whose answer the program does not have yet, but the host can take back
         self.last = 0  # the number of the latest call
         self.floor = 1  # all calls below it are answered, except those in `behind`
         self.behind: List[int] = []
+        self.confirms = False  # whether the host wants to hear what the program has received
+        self.unheard: Deque[Tuple[int, int]] = deque()  # these confirmations may be lost, sent after call number …
         self.id: Optional[str] = None
+        self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
+        self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
         self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
         self.doubted = False  # whether holders were told that the lease may have run out since then
         self.pinged = 0.0  # when the ping was sent that is not answered; 0 if there is none
+        self.over = False  # whether the program ends it
+        self.last_floor = 1  # which it says with its goodbye
         self.dismissed = False  # whether the host has answered the goodbye
 
     # ---------------------------------------------------------------- calls
@@ -185,10 +225,11 @@ class Session:
             raise
 
     def frame(self, call: Call) -> bytes:
-        number, floor, pending = call.number, self.floor, self.pending
+        number, floor, pending, kept = call.number, self.floor, self.pending, self.kept
         while floor < self.last:
-            if floor in pending:
-                if self.last - floor <= MOST_BEHIND or len(self.behind) >= MOST_OPEN:
+            if floor in pending or floor in kept:
+                answers = self.last - floor + 1 - len(pending)  # that the host has to keep because of this one
+                if answers <= MOST_BEHIND or len(self.behind) >= MOST_OPEN:
                     break
                 self.behind.append(floor)
             floor += 1
@@ -200,7 +241,7 @@ class Session:
                 return len(data).to_bytes(4, "big") + data
         extra = ""
         if self.behind:
-            self.behind = [each for each in self.behind if each in pending]
+            self.behind = [each for each in self.behind if each in pending or each in kept]
             older = [each for each in self.behind if each < min(floor, number)]
             extra = ',"open":%s' % _json(older) if older else ""
         if call.deadline is not None:
@@ -223,28 +264,52 @@ class Session:
                 raise BY_CODE.get(str(error.get("code")), Unavailable)(str(frame.get("message")))
             self.confirmed, self.pinged = max(self.confirmed, self.pinged), 0.0  # a pong
             return None
-        if address == GOODBYE:
-            self.dismissed = True
-        call = self.pending.get(int(address)) if str(address).isdigit() else None
-        if call is None or call.done:
-            return None  # it was given up, or sent twice
+        try:
+            call = self.pending.get(int(address))
+        except ValueError:
+            call = None
+        if call is None:  # it was given up, or sent twice
+            self.dismissed = self.dismissed or address == GOODBYE
+            return None
         if frame.get("type") == "err":
             call.error = self._error(frame)
+            if call.bound and came_late(call.error):
+                call.error = Replaced("%s was repeated, and its object is gone; it may have run before" % call)
         else:
-            call.body = frame["body"]
-        if call.op not in TAKING:
-            del self.pending[call.number]
+            body = call.body = frame["body"]
+            if "confirm" in body if self.confirms else call.op in TAKING:
+                self.kept[call.number] = call  # first, so that the floor stays below it
+        del self.pending[call.number]
+        while self.unheard and call.number > self.unheard[0][1]:
+            self.unheard.popleft()
         if call.sent > self.confirmed:
             self.confirmed = call.sent
         return call
 
     def settle(self, call: Call) -> None:
-        """The program has the result of this call."""
-        self.pending.pop(call.number, None)
+        """The program has the result of this call, or nobody wants it."""
+        for calls in (self.pending, self.kept):
+            if calls.get(call.number) is call:  # after the session was lost, another call has its number
+                del calls[call.number]
+
+    def confirmation(self, call: Call) -> bytes:
+        """What to send before the program gets this result; nothing if the host does not ask for it.
+
+        @raises Unknown: when the session was lost, and so the host has taken the result back"""
+        if self.kept.get(call.number) is not call:
+            if self.confirms and "confirm" in call.body:
+                raise Unknown("the session was lost before %s could return; its result went back" % call)
+            return b""
+        if self.over:
+            raise Unavailable("this manager was closed before %s could return; its result goes back" % call)
+        if self.confirms:
+            self.unheard.append((call.number, self.last))
+        del self.kept[call.number]
+        return received(call.number) if self.confirms else b""
 
     def unanswered(self) -> List[Call]:
         """The calls that wait, the oldest first."""
-        return [call for call in list(self.pending.values()) if not call.done]
+        return list(self.pending.values())
 
     def _error(self, frame: Dict[str, Any]) -> Any:
         error = frame.get("error") or {}
@@ -260,8 +325,20 @@ class Session:
         return from_json(result) if type(result) is dict else result  # a large number
 
     def again(self, call: Call) -> bytes:
-        """What to send for an unanswered call on another connection."""
+        """What to send for an unanswered call on another connection. If it was sent before, it may have run. So it must
+        not reach another object, which now has the same name."""
+        if call.sent and call.life and INCARNATION not in call.rest:
+            call.bound = True
+            call.rest += INCARNATION + str(call.life)
         return self.frame(call) + (cancel(call) if call.abandoned else b"")
+
+    def end(self) -> None:
+        """The program takes no more answers."""
+        self.over, self.last_floor = True, min((*self.pending, *self.kept, self.last + 1))
+
+    def unheard_again(self) -> bytes:
+        """The confirmations that may have been lost with the last connection."""
+        return b"".join(received(number) for number, _ in list(self.unheard))
 
     # ---------------------------------------------------------------- connections
 
@@ -273,9 +350,12 @@ class Session:
         hello = yield _auth(1, {"op": "hello"})
         challenge, nonce = base64.b64decode(self._checked(hello)["challenge"]), os.urandom(32)
         wish: Dict[str, Any] = {
-            "op": "prove", "nonce": _base64(nonce), "pickles": True, "lease": int(settings.lease * 1000),
+            "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True,
+            "lease": int(settings.lease * 1000),
             "language": "python", "name": settings.name or os.path.basename(sys.argv[0] or "python")[:255],
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
+        if settings.idle is not None:
+            wish["idle"] = int(settings.idle * 1000)
         if settings.user is not None:
             wish["user"] = settings.user
         if self.id is not None:
@@ -288,6 +368,8 @@ class Session:
             raise Denied("what listens at this address does not have the key: it is not your host")
         resumed = bool(welcome["resumed"])
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
+        self.confirms = bool(welcome.get("confirms"))
+        self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
         return resumed
@@ -307,15 +389,16 @@ class Session:
 
         @return those that were sent: nobody can know whether they ran"""
         calls = self.unanswered()
-        self.pending.clear()
-        self.behind.clear()
+        for state in (self.pending, self.kept, self.behind, self.unheard):
+            state.clear()
+        self.begun += 1
         self.last, self.floor = 0, 1
         lost = []
         for call in calls:
             if call.sent:
                 call.error = Unknown("%s was sent before the session was lost; it may have run" % call)
                 lost.append(call)
-            elif not call.abandoned:
+            elif not call.abandoned and call.op != "put_back":  # that means a call of the lost session
                 self.last = call.number = self.last + 1
                 self.pending[call.number] = call
         return lost
@@ -323,6 +406,12 @@ class Session:
     def may_have_ended(self) -> bool:
         """Whether the host may have ended the session, and released what it held."""
         return time.monotonic() - self.confirmed > self.settings.lease * 0.99
+
+    def should_ping(self, silence: float) -> bool:
+        """Whether it is time to tell the host that this program lives.
+
+        @param silence: after which a connection is dead"""
+        return not self.pinged and time.monotonic() - self.confirmed >= min(silence, self.settings.idle or silence) / 3
 
     def doubt(self) -> None:
         """Holders are told that they may have lost what they hold. So the session must not go on with it."""
@@ -332,17 +421,18 @@ class Session:
         """Why nobody should wait for this call any longer; None if there is still hope.
 
         @param away_since: when the connection broke; None while there is one"""
+        if call.errand:
+            return None
         now, patience = time.monotonic(), self.settings.patience
         if call.deadline is not None and now > call.deadline + (GRACE_S if away_since is None else 0):
             if call.sent:
                 return Unknown("%s was not answered before its deadline; it may have run" % call)
             return Timeout("the deadline of %s passed before it could be sent" % call)
         if away_since is not None and now - max(away_since, call.created) > patience:
-            where = ", ".join("%s:%d" % address for address in self.settings.addresses)
             if call.sent:
                 return Unknown("%s may have run or not: the connection broke, and %s did not answer for %g s"
-                               % (call, where, patience))
-            return Unavailable("%s did not run: %s did not answer for %g s" % (call, where, patience))
+                               % (call, self.settings, patience))
+            return Unavailable("%s did not run: %s did not answer for %g s" % (call, self.settings, patience))
         return None
 
 
@@ -366,6 +456,6 @@ def undo_of(call: Call, session: Session) -> Optional[Tuple[str, str]]:
             return ("release", '","args":[%d]' % lease["id"]) if "id" in lease else (
                 call.op.replace("lease", "release"), rest)
         return None
-    if call.op in TAKING:
+    if call.op in TAKING or "confirm" in (call.body or ()):
         return "put_back", '","args":[%d]' % call.number
     return None

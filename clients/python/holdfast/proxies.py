@@ -2,18 +2,19 @@
 
 The classes they extend add what Python lacks: each operation of the type, by its own name."""
 # mypy: disable-error-code="no-any-return,override,misc"
+from collections.abc import MutableMapping, MutableSequence, MutableSet
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
-from . import _operations as operations
+from . import _operations as operations, natives
 from .arguments import entries_of, items_of, value_of
-from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Lock, RLock, RWLock, Semaphore
+from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .proxy import Proxy, classes
 from .times import in_ms, wait_of
 from .values import encoded_named
 
 __all__ = ["Array", "Barrier", "BoundedSemaphore", "Condition", "Counter", "Dict", "Event", "JoinableQueue", "Latch",
-           "List", "Lock", "Namespace", "Queue", "RLock", "RWLock", "Remote", "Semaphore", "Set", "Topic", "Value",
-           "operations_of"]
+           "Limiter", "List", "Lock", "Namespace", "Queue", "RLock", "RWLock", "Remote", "Schedule", "Semaphore", "Set",
+           "Topic", "Value", "operations_of"]
 K = TypeVar("K")
 V = TypeVar("V")
 PAGE = 1_000  # items that an iteration reads at a time
@@ -104,7 +105,7 @@ class _Sequence(Proxy):
 
     def extend(self, items: Iterable[Any]) -> None:
         """Adds all items at the end."""
-        self._call("extend", items_of(items))
+        return self._call("extend", items_of(items))
 
     def index(self, item: Any, *range: int) -> int:
         """The index of the first item that equals this one, from start up to but not including stop. Fails with
@@ -112,7 +113,7 @@ class _Sequence(Proxy):
         return self._call("index", item, *range)
 
 
-class List(_Sequence, operations.ListOperations[V]):
+class List(_Sequence, operations.ListOperations[V], natives.MutableSequence[V]):
     """A shared list."""
 
     __slots__ = ()
@@ -136,7 +137,7 @@ class List(_Sequence, operations.ListOperations[V]):
         """Sorts the items in the host, which runs no key function."""
         if key is not None:
             raise TypeError("the host runs no key function; write proxy[:] = sorted(proxy, key=…)")
-        self._call("sort", reverse)
+        return self._call("sort", reverse)
 
 
 class Array(_Sequence, operations.ArrayOperations):
@@ -148,7 +149,7 @@ class Array(_Sequence, operations.ArrayOperations):
         return self._call("tolist")
 
 
-class Dict(operations.DictOperations[K, V]):
+class Dict(operations.DictOperations[K, V], natives.MutableMapping[K, V]):
     """A shared dict."""
 
     __slots__ = ()
@@ -190,14 +191,14 @@ class Dict(operations.DictOperations[K, V]):
 
     def update(self, *entries: Any, **keywords: Any) -> None:
         """Sets all entries of a dict, or of an iterable of pairs, then all keywords."""
-        self._call("update", *entries_of(entries, keywords))
+        return self._call("update", *entries_of(entries, keywords))
 
     def at(self, *path: Any) -> Inner:
         """The value at this path, to change it in place: d.at("ann", "ages").append(41)"""
         return Inner(self, path)
 
 
-class Set(operations.SetOperations[V]):
+class Set(operations.SetOperations[V], natives.MutableSet[V]):
     """A shared set."""
 
     __slots__ = ()
@@ -249,7 +250,7 @@ class Set(operations.SetOperations[V]):
 
     def update(self, *others: Iterable[V]) -> None:
         """Adds all members of the others."""
-        self._call("update", [items_of(each) for each in others])
+        return self._call("update", [items_of(each) for each in others])
 
     def union(self, *others: Iterable[Any]) -> Any:
         """The members of all sets, as a new set."""
@@ -265,28 +266,32 @@ class Set(operations.SetOperations[V]):
 
     def intersection_update(self, *others: Iterable[Any]) -> None:
         """Keeps the members that all sets have."""
-        self._call("intersection_update", [items_of(each) for each in others])
+        return self._call("intersection_update", [items_of(each) for each in others])
 
     def difference_update(self, *others: Iterable[Any]) -> None:
         """Removes the members of the others."""
-        self._call("difference_update", [items_of(each) for each in others])
+        return self._call("difference_update", [items_of(each) for each in others])
 
 
-class Queue(operations.QueueOperations[V]):
+for _abstract, _proxy in ((MutableSequence, List), (MutableMapping, Dict), (MutableSet, Set)):
+    _abstract.register(_proxy)
+
+
+class Queue(operations.QueueOperations[V], natives.Queue[V]):
     """A shared queue."""
 
     __slots__ = ()
 
-    def put(self, item: V, block: bool = True, timeout: Optional[float] = None, delay: float = 0) -> None:
+    def put(self, item: V, block: bool = True, timeout: Optional[float] = None, delay: float = 0,
+            key: Optional[str] = None, keep_key: float = 0) -> Optional[bool]:
         """Adds an item. Waits while the queue is full; fails with queue.Full when the timeout is over. With a delay,
-        the item can be taken only after so many seconds."""
+        the item can be taken only after so many seconds. With a key, returns whether it was added: see put_unique."""
         wait = wait_of(block, timeout)
+        if key is not None:
+            return self._call("put_unique", item, key, wait, in_ms(delay), in_ms(keep_key))
         if delay:
-            self._call("put", item, wait, in_ms(delay))
-        elif wait is None:
-            self._call("put", item)
-        else:
-            self._call("put", item, wait)
+            return self._call("put", item, wait, in_ms(delay))
+        return self._call("put", item) if wait is None else self._call("put", item, wait)
 
     def get(self, block: bool = True, timeout: Optional[float] = None) -> V:
         """Removes and returns the next item. Waits while there is none; fails with queue.Empty when the timeout is
@@ -358,6 +363,12 @@ class Counter(operations.CounterOperations):
     __slots__ = ()
 
 
+class Schedule(operations.ScheduleOperations):
+    """Calls of other objects at a time, after a delay, or again and again."""
+
+    __slots__ = ()
+
+
 class Topic(operations.TopicOperations[V]):
     """A log of messages that any number of readers follow."""
 
@@ -420,6 +431,7 @@ class _Method:
 
 classes.update({
     "": Remote, "array": Array, "barrier": Barrier, "bounded_semaphore": BoundedSemaphore, "condition": Condition,
-    "counter": Counter, "dict": Dict, "event": Event, "joinable_queue": JoinableQueue, "latch": Latch, "list": List,
-    "lock": Lock, "namespace": Namespace, "pool": Workers, "queue": Queue, "rlock": RLock, "rwlock": RWLock,
-    "semaphore": Semaphore, "set": Set, "topic": Topic, "value": Value})
+    "counter": Counter, "dict": Dict, "event": Event, "joinable_queue": JoinableQueue, "latch": Latch,
+    "limiter": Limiter, "list": List, "lock": Lock, "namespace": Namespace, "pool": Workers, "queue": Queue,
+    "rlock": RLock, "rwlock": RWLock, "schedule": Schedule, "semaphore": Semaphore, "set": Set,
+    "topic": Topic, "value": Value})

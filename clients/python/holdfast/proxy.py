@@ -6,7 +6,8 @@ import threading
 import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
-from .protocol import Settings, prefix_of
+from .errors import HoldfastError, NoSuchObject, ObjectGone
+from .protocol import INCARNATION, Settings, prefix_of
 from .values import Opener, Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
@@ -14,6 +15,7 @@ P = TypeVar("P", bound="Proxy")
 lines: "weakref.WeakSet[Any]" = weakref.WeakSet()  # the connections of this process
 classes: Dict[str, Type["Proxy"]] = {}  # of proxies, by the type of their object
 HOST = Reference("", "", 0)  # what the operations of the host itself are called at
+HOST_PREFIX = prefix_of(None)
 forks = 0  # of this process
 
 
@@ -31,10 +33,46 @@ class Life:
             self.line.drop_soon(self.name)
 
 
-class Proxy:
-    """Stands for a shared object. Any thread may use it, and any process that it is sent to."""
+Fill = Tuple[str, str]  # the operation that fills a new object, and its encoded arguments
+MOST_KEPT = 10_000  # characters of these, which the program keeps
 
-    __slots__ = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "__weakref__")
+
+class Asked:
+    """What a program asked for by name. A host that has forgotten the object makes it again, unless it began with much
+    data."""
+
+    __slots__ = ("type", "options", "fill", "begun")
+
+    def __init__(self, type: str, options: Dict[str, Any], fill: Optional[Fill], begun: int) -> None:
+        """@param begun: how many sessions the program had had when it last reached the object"""
+        if fill is not None and len(fill[1]) > MOST_KEPT:
+            type, fill = "", None
+        self.type, self.options, self.fill, self.begun = type, options, fill, begun
+
+    def can_make(self, line: Any, error: HoldfastError) -> bool:
+        """Whether the host has forgotten the object, which nobody has dropped, and the call has not run."""
+        return bool(self.type) and isinstance(error, NoSuchObject) and line.session.begun > max(1, self.begun)
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        return Asked, (self.type, self.options, self.fill, 0)
+
+
+def say_why(at: Reference, op: str, error: HoldfastError) -> bool:
+    """An object is gone for good. @return false"""
+    if at.name[:1] == "~" and isinstance(error, NoSuchObject):
+        raise NoSuchObject(
+            "%s() did not run: objects without a name live in the memory of their host, which was restarted or has "
+            "dropped this one. Make a new object, or use one with a name" % op) from None
+    return False
+
+
+class Proxy:
+    """Stands for a shared object. Any thread may use it, and any process that it is sent to.
+
+    If the program asked for the object by name, the proxy means the name. If it got the proxy as a value, it means that
+    one object."""
+
+    __slots__ = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_asked", "__weakref__")
 
     _line: Any
     _at: Reference
@@ -42,6 +80,7 @@ class Proxy:
     _tail: str  # more fields of each call
     _timeout: Optional[float]
     _life: Optional[Life]
+    _asked: Optional[Asked]
 
     def __init__(self, line: Any, at: Reference, life: Optional[Life] = None) -> None:
         set_ = object.__setattr__  # a Namespace has attributes of its own
@@ -51,18 +90,50 @@ class Proxy:
         set_(self, "_tail", "")
         set_(self, "_timeout", None)
         set_(self, "_life", life)
+        set_(self, "_asked", None)
 
     def _call(self, op: str, *args: Any) -> Any:
-        return self._line.call(self._prefix, op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail,
-                               self._timeout)
+        return self._send(op, encoded(args) if args else "")
 
     def _send(self, op: str, arguments: str) -> Any:
-        return self._line.call(self._prefix, op, '","args":' + arguments + self._tail, self._timeout)
+        rest = '","args":' + arguments + self._tail if arguments else '"' + self._tail
+        try:
+            result = self._line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+        except (NoSuchObject, ObjectGone) as error:
+            if not self._made_again(op, error):
+                raise
+            return self._line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+        asked = self._asked
+        if asked is not None:
+            asked.begun = self._line.session.begun
+        return result
+
+    def _made_again(self, op: str, error: HoldfastError) -> bool:
+        """The object is not there. @return whether it is again, and the call has not run"""
+        asked, line, at = self._asked, self._line, self._at
+        if asked is None or op == "drop":
+            return say_why(at, op, error)
+        again = asked.can_make(line, error)
+        try:
+            if again:
+                made = found(line, "create", asked.type, at.name, asked.options)
+            else:
+                made = found(line, "find", at.name)  # so that the next call knows which object it means
+        except HoldfastError:
+            return False
+        at.incarnation, asked.begun = made["incarnation"], line.session.begun
+        if again and asked.fill is not None and made["created"]:
+            self._send(*asked.fill)
+        return again
 
     def _with(self: P, **changes: Any) -> P:
         """A proxy of the same object that calls it in another way."""
-        other = object.__new__(type(self))
-        for name in ("_line", "_at", "_prefix", "_tail", "_timeout", "_life"):
+        return self._as(type(self), **changes)
+
+    def _as(self, kind: Type[P], **changes: Any) -> P:
+        """A proxy of the same object, of another class."""
+        other = object.__new__(kind)
+        for name in FIELDS:
             object.__setattr__(other, name, changes.get(name, getattr(self, name)))
         return other
 
@@ -82,7 +153,8 @@ class Proxy:
                             "make a Manager there")
         key = settings.key if _is_spawning() else b""  # stays out of all other pickles
         at = self._holdfast_reference()
-        return _opened, (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation)
+        return _opened, (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation, self._asked,
+                         INCARNATION in self._tail)
 
     def __deepcopy__(self, memo: Any) -> Any:
         return self._getvalue()
@@ -105,9 +177,34 @@ class Proxy:
             return repr(self)
 
 
+FIELDS = ("_line", "_at", "_prefix", "_tail", "_timeout", "_life", "_asked")  # of every proxy
+
+
+def found(line: Any, op: str, *args: Any) -> Dict[str, Any]:
+    """What the host says about an object that it finds or makes."""
+    answer: Dict[str, Any] = line.call(HOST_PREFIX, op, '","args":' + encoded(args))
+    return answer
+
+
 def proxy_of(line: Any, at: Reference, life: Optional[Life] = None) -> Proxy:
     """The proxy for an object of any type."""
     return classes.get(at.type, classes[""])(line, at, life)
+
+
+def named(line: Any, at: Reference, asked: Asked) -> Proxy:
+    """The proxy for an object that the program asked for by name."""
+    proxy = proxy_of(line, at)
+    asked.begun = line.session.begun
+    object.__setattr__(proxy, "_asked", asked)
+    return proxy
+
+
+def pinned(proxy: P) -> P:
+    """A proxy that means the present object of the name. If that is gone, calls fail with ObjectGone, also when another
+    object has the name: `holdfast.pinned(m.find("stock"))`"""
+    if INCARNATION in proxy._tail or not proxy._at.incarnation:
+        return proxy
+    return proxy._with(_tail=proxy._tail + INCARNATION + str(proxy._at.incarnation), _asked=None)
 
 
 def line_of(settings: Settings) -> Any:
@@ -131,14 +228,18 @@ def _own_key(settings: Settings) -> bytes:
 def connected(connection: Any, settings: Settings) -> Any:
     """A new connection, whose proxies come from here."""
     def proxies(at: Reference) -> Proxy:
-        return proxy_of(line, at)
+        return pinned(proxy_of(line, at))
     line = connection(settings, Opener(proxies, settings.instances))
     lines.add(line)
     return line
 
 
-def _opened(settings: Settings, type: str, name: str, incarnation: int) -> Proxy:
-    return proxy_of(line_of(settings), Reference(type, name, incarnation))
+def _opened(settings: Settings, type: str, name: str, incarnation: int, asked: Optional[Asked] = None,
+            is_pinned: bool = False) -> Proxy:
+    line, at = line_of(settings), Reference(type, name, incarnation)
+    if asked is not None:
+        return named(line, at, asked)
+    return pinned(proxy_of(line, at)) if is_pinned else proxy_of(line, at)
 
 
 def _is_spawning() -> bool:
@@ -155,19 +256,37 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_forking)
 
 
-class Holders:
-    """Names the threads of this process for the host: locks belong to one of them. A thread's number is never that of
-    another one, unlike its ident."""
+class Holder:
+    """A thread, as the host knows it: locks belong to one. Python drops this object when the thread ends. Then the
+    thread's locks are released, because nobody else can do it."""
+
+    __slots__ = ("name", "held", "pid", "forks")
+    numbers = itertools.count(1)  # not a lock: if another thread had it during a fork, the child would hang
 
     def __init__(self) -> None:
-        self.local = threading.local()
-        self.numbers = itertools.count(1)  # not a lock: if another thread had it during a fork, the child would hang
+        self.name = "t%d" % next(self.numbers)  # never that of another thread, unlike its ident
+        # how often it has acquired each lock: a connection, the prefix of its calls, and the operation that releases it
+        self.held: Dict[Tuple[Any, str, str], int] = {}
+        self.pid, self.forks = os.getpid(), forks
 
-    def mine(self) -> str:
-        name: Optional[str] = getattr(self.local, "name", None)
-        if name is None:
-            name = self.local.name = "t%d" % next(self.numbers)
-        return name
+    def count(self, line: Any, prefix: str, op: str, change: int) -> None:
+        """The thread has acquired or released a lock."""
+        lock = line, prefix, op
+        count = self.held.pop(lock, 0) + change
+        if count > 0:
+            self.held[lock] = count
+
+    def __del__(self) -> None:
+        if self.held and self.forks == forks and self.pid == os.getpid() and not sys.is_finalizing():
+            for (line, prefix, op), count in self.held.items():
+                line.free_soon((self.pid, prefix, op, '","args":[],"holder":"%s"' % self.name, count))
 
 
-holders = Holders()
+class _Holders(threading.local):
+    """Each thread has a holder of its own."""
+
+    def __init__(self) -> None:
+        self.mine = Holder()
+
+
+holders = _Holders()

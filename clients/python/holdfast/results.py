@@ -1,5 +1,5 @@
 """The dicts that some operations return. Times in them are in milliseconds."""
-from typing import Any, List, TypedDict
+from typing import Any, List, Optional, TypedDict
 
 
 class Hold(TypedDict):
@@ -28,6 +28,13 @@ class DeadLetter(TypedDict):
     reason: str
 
 
+class Attempt(TypedDict):
+    """What a limiter answers at once. Without the permits, `retry_after_ms` says when to come back."""
+
+    acquired: bool
+    retry_after_ms: int
+
+
 class Messages(TypedDict):
     """Messages of a topic. `first` is the number of the first; read on from `next`."""
 
@@ -50,3 +57,24 @@ class Created(TypedDict):
     type: str
     incarnation: int
     created: bool
+
+
+class ObjectCall(TypedDict):
+    """A call that a schedule makes, such as {"object": "jobs", "op": "put", "args": ["report"]}."""
+
+    object: str
+    op: str
+    args: Any
+
+
+class ScheduledJob(TypedDict):
+    """A job of a schedule. `next_ms` and `last_ms` are in milliseconds since 1970."""
+
+    name: str
+    call: ObjectCall
+    when: str
+    next_ms: Optional[int]
+    running: bool
+    runs: int
+    last_ms: Optional[int]
+    error: Optional[str]

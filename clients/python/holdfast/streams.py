@@ -5,9 +5,22 @@ import struct
 import sys
 import threading
 import time
-from typing import Any, Callable, List, Tuple
+from typing import Any, Callable, List, Optional, Tuple
 
+QUIET_S = 0.05  # after so long without a word, the host may have gone
 SLOW_S = 0.05  # a write that takes longer reads meanwhile: the host may wait for that
+
+
+def readable(made: socket.socket, seconds: float = 0, alarm: Optional[socket.socket] = None) -> bool:
+    """Whether something has arrived, or the connection has ended. Waits for that until something arrives at the
+    alarm."""
+    if not hasattr(select, "poll"):
+        return made in select.select([made] if alarm is None else [made, alarm], [], [], seconds)[0]
+    poll = select.poll()  # unlike select(), for any number of open files
+    poll.register(made, select.POLLIN)
+    if alarm is not None:
+        poll.register(alarm, select.POLLIN)
+    return made.fileno() in [file for file, _ in poll.poll(seconds * 1000)]
 
 
 class Plain:

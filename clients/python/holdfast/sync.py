@@ -2,30 +2,34 @@
 
 No thread of its own reads it: of the threads that wait for answers, one reads for all. Only while somebody must hear of
 something without waiting, a background thread takes part."""
-import atexit
+import contextlib
 import os
 import random
-import select
 import socket
 import sys
 import threading
 import time
-import weakref
 from collections import deque
-from typing import Any, Callable, Deque, List, Optional, Tuple
+from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
 
-from .errors import Denied, HoldfastError, Unavailable, Unknown
+from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .keeper import Keeper
+from .outages import tell
+from .processes import close_at_exit, connections
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
-from .streams import Plain, Tls
+from .streams import QUIET_S, Plain, Tls, readable
 from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
 CONNECT_S = 5.0
-TICK_S = 1.0  # how often a thread that waits looks at the time
 LONGEST_PAUSE_S = 1.0  # between two attempts to reach a host
+LASTS_S = 2.0  # after so long, an outage is worth a line in the program's log
+AT_ONCE = (False,)  # an argument of acquire
 CANCEL_S = 1.0  # how long an interrupted call waits to hear whether it has run
+
+
+Orphan = Tuple[int, str, str, str, int]  # the process, the prefix of a lock, what releases it, and how often
 
 
 class Connection:
@@ -36,31 +40,36 @@ class Connection:
         self.closed = False
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
         self._begin()
-        _connections.add(self)
+        connections.add(self)
 
     def _begin(self) -> None:
         self.session = Session(self.settings, self.opener)
         self.frames = Frames()
         self.stream: Optional[Plain] = None
         self.sending = threading.Lock()  # guards the session's numbers, and what is written
-        self.reading = threading.Lock()  # who has it reads for all
+        self.reading: Any = threading.RLock()  # who has it reads for all
         self.waiting: Deque[Call] = deque()  # of those who would read next
         self.dropped: Deque[Tuple[int, str]] = deque()  # objects whose last proxy has gone
+        self.orphans: Deque[Orphan] = deque()  # what threads held when they ended
         self.away_since: Optional[float] = time.monotonic()  # the host has answered nothing since then
-        self.tick = max(0.05, min(TICK_S, self.settings.lease / 8))
+        self.tick = self.settings.tick
         self.heard = 0.0
+        self.probing = False  # whether calls are held back until the host has answered a ping
+        self.pinging = False  # whether the background thread keeps the promise of `idle`
+        self.owing = False  # whether a confirmation could not be sent
         self.attempts = 0
+        self.lasted = False  # whether the program's log has the outage
         self.turn = 0  # which address is next
         self.refusal: Optional[HoldfastError] = None
         self.trouble = ""
         self.leaving = False  # whether a closed connection still says goodbye
         self.keeper = Keeper(self)
         self.told: Deque[Callable[[], None]] = deque()  # callbacks that are due
-        self.telling = 0  # the thread that reads, while it runs them
 
     def forked(self) -> None:
         """In a child: the connection is the parent's. It is closed here without a word to the host."""
         stream = self.stream
+        self.keeper.silence()
         self._begin()
         self.on_lost = []
         if stream is not None:
@@ -68,9 +77,9 @@ class Connection:
 
     # ---------------------------------------------------------------- calls
 
-    def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None) -> Any:
+    def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None, life: int = 0) -> Any:
         """Calls an operation and waits for its result."""
-        call = Call(prefix, op, rest, timeout)
+        call = Call(prefix, op, rest, timeout, life)
         try:
             self._start(call)
             return self._result(call)
@@ -82,8 +91,8 @@ class Connection:
               callback: Optional[Callable[[Call], None]] = None) -> Call:
         """Sends a call, or leaves it to the thread that connects again."""
         call = Call(prefix, op, rest, timeout)
-        call.callback = callback
         if callback is not None:
+            call.claim, call.callback = [None], callback
             self.keeper.count(promises=1)
         try:
             self._start(call)
@@ -99,14 +108,46 @@ class Connection:
         session = self.session
         while len(session.pending) >= session.most_calls - 8:  # beyond, the host reads nothing more
             self._make_room(call)
+        quiet = call.created - self.heard > QUIET_S
+        if quiet:
+            self._catch_up()
         with self.sending:
             frame = session.add(call)
             stream = self.stream
-            if stream is not None:
-                call.sent = call.created
-                self._send(stream, frame)
+            if stream is not None and (not quiet and not self.probing or self._answers(stream, call.created)):
+                try:
+                    call.sent = call.created
+                    self._send(stream, frame)
+                except BaseException:  # a signal; it may not have been sent
+                    stream.end()
+                    raise
         if self.dropped:
             self._drop()
+
+    def _catch_up(self) -> None:
+        """Reads what has come while nobody waited, perhaps the end of the connection."""
+        def read() -> None:
+            if self.stream is not None and readable(self.stream.socket):
+                self._read(self.stream)
+        self._while_reading(read)
+
+    def _answers(self, stream: Plain, now: float) -> bool:
+        """Whether the host still seems to be there. After a long silence, calls wait until it has answered a ping. So
+        they have not been sent if it has gone, and can go to the next host."""
+        if not self.probing and now - self.heard > self._silence():
+            self.session.pinged = now  # first, for the thread that reads
+            self.probing = True
+            self._send(stream, PING)
+        return not self.probing
+
+    def _go_on(self, stream: Plain) -> None:
+        """The host has answered the ping."""
+        with self.sending, _whole(stream):
+            self.probing, now = False, time.monotonic()
+            for call in self.session.unanswered():
+                if not call.sent:
+                    call.sent = now
+                    self._send(stream, self.session.frame(call))
 
     def start_all(self, calls: List[Call]) -> None:
         """Sends several calls at once."""
@@ -114,25 +155,23 @@ class Connection:
             raise Unavailable("this manager is closed")
         while calls and len(self.session.pending) + len(calls) >= self.session.most_calls - 8:
             self._make_room(calls[0])
+        now = time.monotonic()
+        if now - self.heard > QUIET_S:
+            self._catch_up()
         with self.sending:
             frames = b"".join(map(self.session.add, calls))
-            if self.stream is not None:
+            if self.stream is not None and self._answers(self.stream, now):
                 for call in calls:
-                    call.sent = call.created
+                    call.sent = now
                 self._send(self.stream, frames)
 
     def _make_room(self, call: Call) -> None:
         if time.monotonic() - call.created > self.settings.patience:
             raise Unavailable("%s did not run: this program has %d unanswered calls, the host's limit"
                               % (call, len(self.session.pending)))
-        if self.reading.acquire(timeout=self.tick):
-            try:
-                self._step()
-            finally:
-                self.reading.release()
-                self._next()
+        self._while_reading(self._step, self.tick)
 
-    def _send(self, stream: Plain, data: bytes) -> None:
+    def _send(self, stream: Plain, data: bytes) -> bool:
         """Writes all of it. If that is impossible, the thread that reads finds out, and sends the call again."""
         whole = False
         try:
@@ -150,16 +189,11 @@ class Connection:
         finally:
             if not whole:
                 stream.end()
+        return whole
 
     def _send_slowly(self, stream: Plain, data: bytes) -> int:
         """The host may read nothing because we do not, so somebody has to read."""
-        if self.reading.acquire(False):
-            try:
-                if select.select([stream.socket], [], [], 0)[0]:
-                    self._read(stream)
-            finally:
-                self.reading.release()
-                self._next()
+        self._catch_up()
         if self.stream is not stream:
             raise ConnectionError
         try:
@@ -190,36 +224,65 @@ class Connection:
             finally:
                 del error  # whose traceback has this frame: it should end when it was handled
         value = session.value(call.body)  # if it cannot be opened here, the call is undone
-        if call.op in TAKING:
-            session.settle(call)
+        if "confirm" in call.body or call.op in TAKING:
+            self._confirm(call)
         return value
+
+    def _confirm(self, call: Call) -> None:
+        """Tells the host that the program has what this call took. Otherwise the host would put it back if the program
+        died now."""
+        with self.sending:
+            data = self.session.confirmation(call)
+            if data and (self.stream is None or not self._send(self.stream, data)) and not self.owing:
+                self.keeper.count(promises=1)  # until there is a connection
+                self.owing = True
 
     # ---------------------------------------------------------------- who reads
 
     def _wait(self, call: Call, until: Optional[float]) -> None:
         while not call.done:
-            if self.reading.acquire(False):
-                try:
-                    while not call.done:
-                        self._step()
-                        self._look(call)
-                        if until is not None and time.monotonic() > until:
-                            return
-                finally:
-                    self.reading.release()
-                    self._next()
-            elif self.telling == threading.get_ident():  # a callback calls
-                self._step()
-                self._look(call)
-            else:
+            if not self._read_for(call, until):
                 wake = call.wake = threading.Lock()
                 wake.acquire()
                 self.waiting.append(call)
-                if not call.done and self.reading.locked():
+                if not call.done and not self._read_for(call, until):  # who read may have gone before it saw this call
                     wake.acquire(timeout=self.tick)
+                    self._look(call)
+            if until is not None and time.monotonic() > until:
+                return
+
+    def _read_for(self, call: Call, until: Optional[float]) -> bool:
+        """Reads for all threads until this call is answered. @return false if another thread reads"""
+        taken: List[bool] = []
+        try:
+            taken.extend(map(self.reading.acquire, AT_ONCE))  # as _take does
+            if not taken[0]:
+                return False
+            while not call.done:
+                self._step()
                 self._look(call)
                 if until is not None and time.monotonic() > until:
-                    return
+                    break
+            return True
+        finally:
+            if True in taken:
+                self.reading.release()
+                if self.waiting:
+                    self._next()
+
+    def _while_reading(self, work: Callable[[], None], timeout: float = 0) -> bool:
+        """Does this as the thread that reads. @return false if another thread does not make room for it in time"""
+        taken: List[bool] = []
+        try:
+            if not _take(self.reading, taken, timeout):
+                return False
+            work()
+            return True
+        finally:
+            if True in taken:
+                self.reading.release()
+                if self.waiting:
+                    self._next()
 
     def _next(self) -> None:
         """Another thread that waits has to read now."""
@@ -230,7 +293,8 @@ class Connection:
                 return
             if not call.done:
                 _release(call.wake)
-                return
+                if not call.over:  # else perhaps nobody waits for it
+                    return
 
     def _look(self, call: Call) -> None:
         """@raises HoldfastError: when it is no use to wait any longer"""
@@ -249,21 +313,19 @@ class Connection:
         stream = self.stream
         if stream is None:
             self._connect()
+        elif self.probing and not self.session.pinged:
+            self._go_on(stream)
         else:
             self._read(stream)
         if self.told:
             self._tell()
 
     def _tell(self) -> None:
-        before, self.telling = self.telling, threading.get_ident()
-        try:
-            while self.told:
-                try:
-                    self.told.popleft()()
-                except Exception:  # a callback's own; the thread is needed by others
-                    sys.excepthook(*sys.exc_info())
-        finally:
-            self.telling = before
+        while self.told:
+            try:
+                self.told.popleft()()
+            except Exception:  # a callback's own; the thread is needed by others
+                sys.excepthook(*sys.exc_info())
 
     def _read(self, stream: Plain) -> None:
         whole = False  # what was received and not handled is lost, for example by a KeyboardInterrupt
@@ -281,7 +343,8 @@ class Connection:
                     call = self.session.answered(frame)
                     if call is not None:
                         self._answered(call)
-                    self.away_since, self.attempts = None, 0
+                    if self.away_since is not None:
+                        self._is_back()
                 whole = True
         except (ValueError, KeyError, TypeError, HoldfastError) as error:
             self.trouble = str(error)
@@ -298,24 +361,25 @@ class Connection:
 
     def _called_back(self, call: Call) -> None:
         try:
+            call.claim.pop()
+        except IndexError:
+            return  # it was told already
+        try:
             call.callback(call)
         finally:
             self.keeper.count(promises=-1)
 
     def _quiet(self) -> bool:
         """Nothing came for a while. @return whether the connection still looks alive"""
-        now = time.monotonic()
-        session = self.session
-        if not session.pinged and now - session.confirmed >= self._silence() / 3 and self.sending.acquire(False):
-            try:
+        self._ping()
+        return time.monotonic() - max(self.heard, self.session.pinged) < self._silence()
+
+    def _ping(self) -> None:
+        if self.session.should_ping(self._silence()) and not self.sending.locked():
+            with self.sending:
                 if self.stream is not None:
-                    session.pinged = now
-                    self.stream.send(PING)
-            except OSError:
-                return False
-            finally:
-                self.sending.release()
-        return now - self.heard < self._silence()
+                    self.session.pinged = time.monotonic()
+                    self._send(self.stream, PING)
 
     def _silence(self) -> float:
         """After so long without a sign of life the connection is given up."""
@@ -333,11 +397,17 @@ class Connection:
                 if self.refusal is not None:
                     raise self.refusal
             if self.stream is None:
-                raise Unavailable("no Holdfast host answers at %s: %s" % (
-                    ", ".join("%s:%d" % each for each in self.settings.addresses), self.trouble))
+                raise Unavailable("no Holdfast host answers at %s: %s" % (self.settings, self.trouble))
+
+    def _is_back(self) -> None:
+        """The host answers, also after an outage."""
+        if self.lasted:
+            tell("%s answers again", self.settings)
+        self.away_since, self.attempts, self.lasted = None, 0, False
 
     def _broken(self, stream: Plain) -> None:
         if self.stream is stream:
+            self.probing = False
             if self.away_since is None:
                 self.away_since = time.monotonic()
             self.stream = None
@@ -352,6 +422,10 @@ class Connection:
         if self.closed and not self.leaving:
             return
         self.attempts = min(self.attempts + 1, 30)
+        if not self.lasted and self.session.begun and time.monotonic() - (self.away_since or 0) > LASTS_S:
+            self.lasted = True
+            tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",
+                 self.settings.patience)
         if self.keeper.holds > 0 and self.session.id is not None and self.session.may_have_ended():
             self.session.doubt()
             self.told.extend(self.on_lost)
@@ -379,9 +453,11 @@ class Connection:
                 made.close()
             raise
         self._connected((Plain if self.settings.tls is None else Tls)(made, self.tick), resumed)
-        _close_at_exit()
-        if had_session and not resumed:
-            self.told.extend(self.on_lost)
+        close_at_exit()
+        if not resumed and self.session.begun > 1 and not self.closed:
+            tell("%s no longer has the session of this program; what the program held is lost", self.settings)
+            if had_session:  # otherwise they know it already
+                self.told.extend(self.on_lost)
         if self.closed and not self.leaving and self.stream is not None:  # meanwhile, by another thread
             self._broken(self.stream)
 
@@ -402,40 +478,60 @@ class Connection:
 
     def _connected(self, stream: Plain, resumed: bool) -> None:
         lost: List[Call] = []
-        with self.sending:
+        with self.sending, _whole(stream):
             if not resumed:
                 lost = self.session.renumbered()
             self.heard = time.monotonic()
             self.refusal = None
             self.stream = stream
-            self._send(stream, PING)  # that it answers counts, not that it has accepted the connection
+            # that it answers counts, not that it has accepted the connection
+            self._send(stream, PING + self.session.unheard_again())
             for call in self.session.unanswered():
-                call.sent = self.heard
-                self._send(stream, self.session.again(call))
+                if not call.done:
+                    frame = self.session.again(call)
+                    call.sent = time.monotonic()
+                    self._send(stream, frame)
+            owed, self.owing = self.owing, False
         for call in lost:
             self._answered(call)
+        if owed:
+            self.keeper.count(promises=-1)
+        if self.settings.idle is not None and not self.pinging:
+            self.pinging = True
+            self.keeper.count(holds=1)
 
     # ---------------------------------------------------------------- calls that nobody waits for any longer
 
     def _abandon(self, call: Call) -> None:
         """Nobody gets the result: the program was interrupted, or cannot open it. If the call takes effect all the
-        same, that is undone."""
+        same, that is undone. Waits for a moment, and leaves the rest to the background."""
         if call.over:
             return
-        call.over = True
-        if not call.done:
-            if not call.sent:
+        call.over = call.errand = True
+        with self.sending:
+            if not call.done and not call.sent:
                 self.session.settle(call)
                 return
+        until = time.monotonic() + CANCEL_S
+        if not call.done:
             self.cancel(call)
-            try:
-                self._wait(call, time.monotonic() + CANCEL_S)
-            except HoldfastError:
-                return
-        if call.done and call.error is None:
-            self._undo(call)
-        else:
-            self.session.settle(call)
+            self._wait_or_leave(call, until, self._undo_late)
+        if call.done:
+            undoing = self._undo(call)
+            if undoing is not None:
+                self._wait_or_leave(undoing, until, lambda _: self.session.settle(call))
+
+    def _wait_or_leave(self, call: Call, until: float, told: Callable[[Call], None]) -> None:
+        """Waits for the answer of a call, and leaves it to the background if it comes too late."""
+        try:
+            self._wait(call, until)
+        except HoldfastError:
+            return  # the host no longer lets this program in
+        except BaseException:
+            self.see_through(call, told)
+            raise
+        if not call.done:
+            self.see_through(call, told)
 
     def cancel(self, call: Call) -> None:
         """Asks the host to cancel a call. The call itself says whether that was in time."""
@@ -444,15 +540,69 @@ class Connection:
             if self.stream is not None and not call.done:
                 self._send(self.stream, cancel(call))
 
-    def _undo(self, call: Call) -> None:
-        undone = undo_of(call, self.session)
-        if undone is not None:
-            self.session.pending[call.number] = call  # the host must not think that we have its result
-            try:
-                self.result(self.start(call.prefix, *undone))
-            except HoldfastError:
-                pass  # the session has ended, or the object: then it has nothing of ours
-        self.session.settle(call)
+    def _undo(self, call: Call) -> Optional[Call]:
+        """Begins to undo a call that was answered. @return the call that does it, if there is something to undo"""
+        undone = None if call.error is not None or self.closed else undo_of(call, self.session)
+        if undone is None:
+            self.session.settle(call)
+            return None
+        if call.op in TAKING and not self.session.confirms:
+            self.session.kept[call.number] = call  # the host must not think that we have its result
+        undoing = Call(call.prefix, undone[0], undone[1], None, call.life)
+        undoing.errand = True
+        with self.sending:
+            frame = self.session.add(undoing)
+            if self.stream is not None and not self.probing:
+                undoing.sent = undoing.created
+                self._send(self.stream, frame)
+        return undoing
+
+    def _undo_late(self, call: Call) -> None:
+        undoing = self._undo(call)
+        if undoing is not None:
+            self.see_through(undoing, lambda _: self.session.settle(call))
+
+    def see_through(self, call: Call, told: Callable[[Call], None]) -> None:
+        """Has a call repeated in the background until it is answered, or its session ends."""
+        self.keeper.count(promises=1)
+        call.errand = call.over = True
+        call.claim, call.callback = [None], told
+        if call.done:  # perhaps before it had the callback
+            self.told.append(lambda: self._called_back(call))
+
+    def release(self, prefix: str, op: str, rest: str, life: int, owned: bool) -> None:
+        """Gives back a lock. If the host does not answer, that goes on in the background.
+
+        @raises NotOwner: when the program had lost it before"""
+        session, call = self.session, Call(prefix, op, rest, None, life)
+        call.errand = True
+        ident, late = session.id, session.id is None or session.may_have_ended()
+        self._start(call)
+        self._wait_or_leave(call, call.created + self.settings.patience, lambda call: None)
+        if call.done and call.error is not None:
+            if not owned or session.id == ident:
+                raise call.error
+            if late or not session.ran_out:
+                raise NotOwner("%s: the program had lost it before, with its session" % call)
+
+    def free_soon(self, orphan: "Orphan") -> None:
+        """Releases what a thread held that has ended."""
+        self.orphans.append(orphan)
+
+    def _free(self) -> None:
+        while self.orphans:
+            pid, prefix, op, rest, count = self.orphans.popleft()
+            if pid == os.getpid():
+                self._free_one(prefix, op, rest, count)
+
+    def _free_one(self, prefix: str, op: str, rest: str, count: int) -> None:
+        def free(described: Call) -> None:
+            if described.error is None and self.session.value(described.body)["options"].get("owned", True):
+                tell("a thread ended while it held '%s', which is free again", described.name)
+                for _ in range(count):
+                    self.see_through(self.start(prefix, op, rest), lambda call: None)
+            self.keeper.count(holds=-count)
+        self.start(prefix, "describe", '"', None, free).errand = True
 
     def drop_soon(self, name: str) -> None:
         """Drops an object that nobody needs. May be called by the garbage collector, at any moment on any thread."""
@@ -473,27 +623,23 @@ class Connection:
 
     def attend(self) -> None:
         """Reads for callbacks, or only sees to it that the connection lives."""
-        if self.keeper.promises > 0:
-            if self.reading.acquire(timeout=self.tick):
-                try:
-                    self._step()
-                    if self.away_since is not None:
-                        self._give_up()
-                finally:
-                    self.reading.release()
-                    self._next()
-            return
-        if self.reading.acquire(False):
-            try:
-                stream = self.stream
-                if stream is None or self.told or select.select([stream.socket], [], [], 0)[0]:
-                    self._step()
-                elif not self._quiet():
-                    self._broken(stream)
-            finally:
-                self.reading.release()
-                self._next()
-        self.keeper.rest(self.tick)
+        self._free()
+        promised = self.keeper.promises > 0
+        patience = self.tick if promised else 0
+
+        def read() -> None:
+            stream = self.stream
+            if stream is None or self.told or self.probing or readable(
+                    stream.socket, patience, *self.keeper.alarm[:1]):
+                self._step()
+            elif not self._quiet():
+                self._broken(stream)
+            if promised and self.away_since is not None:
+                self._give_up()
+        if not self._while_reading(read, patience):
+            self._ping()
+        if not promised:
+            self.keeper.rest(self.tick)
 
     def _give_up(self) -> None:
         """Of calls with a callback, those that have waited for too long."""
@@ -512,19 +658,22 @@ class Connection:
         if self.closed:
             return
         self.closed = True
+        with self.sending:
+            self.session.end()
         for call in self.session.unanswered():
             self.session.settle(call)
             call.error = (Unknown if call.sent else Unavailable)("%s: this manager was closed" % call)
             self._answered(call)
         until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
-        if self.reading.acquire(timeout=GOODBYE_S):
-            try:
-                self.leaving = True
-                while self.session.id is not None and not self.session.dismissed and time.monotonic() < until:
-                    self._leave(until)
-            finally:
-                self.leaving = False
-                self.reading.release()
+
+        def leave() -> None:
+            self.leaving = True
+            while self.session.id is not None and not self.session.dismissed and time.monotonic() < until:
+                self._leave(until)
+        try:
+            self._while_reading(leave, GOODBYE_S)
+        finally:
+            self.leaving = False
         stream = self.stream
         if stream is not None:
             self._broken(stream)
@@ -536,9 +685,28 @@ class Connection:
             self._connect()
             return
         with self.sending:
-            self._send(stream, goodbye())
+            self._send(stream, goodbye(self.session.last_floor))
         while self.stream is stream and not self.session.dismissed and time.monotonic() < until:
             self._read(stream)
+
+
+@contextlib.contextmanager
+def _whole(stream: Plain) -> Iterator[None]:
+    """Ends the connection if a signal interrupts the program here: nobody could know what was sent."""
+    try:
+        yield
+    except BaseException:
+        stream.end()
+        raise
+
+
+def _take(lock: Any, taken: List[bool], timeout: float = 0) -> bool:
+    """Acquires a lock if that is possible in time, and notes whether it has, in one step.
+
+    A signal handler may raise an exception right after `acquire`. Then nobody would release the lock, and all others
+    would wait for ever."""
+    taken.extend(map(lock.acquire, (timeout > 0,), (timeout or -1,)))
+    return taken[0]
 
 
 def _release(wake: Any) -> None:
@@ -546,34 +714,3 @@ def _release(wake: Any) -> None:
         wake.release()
     except RuntimeError:
         pass  # it was woken already
-
-
-_connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
-_ending = 0  # the process that closes them when it ends
-
-
-def _close_at_exit() -> None:
-    """So that a program's locks are free as soon as it ends, and not when its session's lease has run out."""
-    global _ending
-    if _ending == os.getpid():
-        return
-    _ending = os.getpid()
-    util = sys.modules.get("multiprocessing.util")
-    if util is not None and sys.modules["multiprocessing.process"].parent_process() is not None:
-        util.Finalize(None, _close_all, exitpriority=0)  # such a process runs nothing else when it ends
-    else:
-        atexit.register(_close_all)
-
-
-def _close_all() -> None:
-    for connection in list(_connections):
-        connection.close()
-
-
-def _in_child() -> None:
-    for connection in list(_connections):
-        connection.forked()
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_in_child)

@@ -18,13 +18,25 @@ _PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled withou
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
 _text: Callable[[str], str] = json.encoder.encode_basestring_ascii  # in C, where there is such a thing
 
+# Classes that only carry data: to make an instance, or to set its attributes, does nothing else.
 _DATA: Dict[str, Tuple[str, ...]] = {
+    "array": ("array", "_array_reconstructor"),
     "builtins": ("set", "frozenset", "bytearray", "complex", "range", "slice", "list", "dict", "tuple", "int", "float",
-                 "str", "bytes", "bool"),
+                 "str", "bytes", "bool", "ArithmeticError", "AssertionError", "AttributeError", "BaseException",
+                 "BufferError", "EOFError", "Exception", "FileExistsError", "FileNotFoundError", "IndexError",
+                 "InterruptedError", "KeyError", "LookupError", "MemoryError", "NotImplementedError", "OSError",
+                 "OverflowError", "PermissionError", "RuntimeError", "StopIteration", "TimeoutError", "TypeError",
+                 "UnicodeDecodeError", "UnicodeEncodeError", "ValueError", "ZeroDivisionError"),
     "collections": ("OrderedDict", "deque", "Counter", "defaultdict"),
     "datetime": ("datetime", "date", "time", "timedelta", "timezone"),
     "decimal": ("Decimal",),
     "fractions": ("Fraction",),
+    "ipaddress": ("IPv4Address", "IPv4Interface", "IPv4Network", "IPv6Address", "IPv6Interface", "IPv6Network"),
+    "logging": ("LogRecord",),
+    "pathlib": ("PosixPath", "PurePosixPath", "PureWindowsPath"),
+    "pathlib._local": ("PosixPath", "PurePosixPath", "PureWindowsPath"),
+    "time": ("struct_time",),
+    "types": ("SimpleNamespace",),
     "uuid": ("UUID", "SafeUUID"),
 }
 

@@ -16,6 +16,7 @@ the host's object "workers" for calls, in a loop. The methods are called by CPyt
 """
 # mypy: ignore-errors
 import argparse
+import collections
 import functools
 import importlib
 import importlib.machinery
@@ -32,21 +33,27 @@ import sys
 import threading
 import time
 import traceback
+import types
 import weakref
 from multiprocessing import AuthenticationError, connection, managers, pool, process, reduction
 
 WORKERS = "workers"  # the name of the host's pool
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
+MOST_PROGRAMS = 100  # whose functions a process keeps, if they were sent along
 MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
 MAKE = ".make"  # the method by which the worker has one of these threads make an object
 STARTED = "--started-by-worker"  # the only argument of a process whose parent sends it what it needs
 UNUSABLE = 2  # how a process ends that cannot be started like this
 PLAIN = {type(None), bool, int, float, str, bytes}  # what every kind of pickler writes in the same way
 LONGEST_PAUSE_S = 5  # between two attempts to reach the host
+LEND_AFTER_S = 0.25  # a function that waits for a pool is seen after twice that time
+MOST_AHEAD = 16  # calls that a process takes at once, while functions are short
+SHORT_S = 0.0005  # on average
+AHEAD_S = 0.005  # after this time, others get those that it has not begun
 GREETING_S = 10  # how long the host may take for its first words
 
 # Functions of this file travel by name, and each worker may have loaded it under another one.
-sys.modules["holdfast_worker"] = sys.modules[__name__]
+sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
 
 
 class Gone(Exception):
@@ -63,8 +70,24 @@ def dumps(value):
     # not ForkingPickler.dumps(), nor Connection.recv(): some versions of Python may crash when they collect the garbage
     # of BytesIO.getbuffer()
     out = io.BytesIO()
-    reduction.ForkingPickler(out).dump(value)
+    try:
+        reduction.ForkingPickler(out).dump(value)
+    except pickle.PicklingError as error:
+        if not isinstance(sys.modules["__main__"], Script) or "__main__" not in str(error):
+            raise
+        out = io.BytesIO()
+        ProgramPickler(out).dump(value)
+        sys.modules["__main__"] = Script("__main__")  # another client may have such a class, too
     return out.getvalue()
+
+
+class ProgramPickler(reduction.ForkingPickler):
+    """Writes instances of classes that came with a function: their names are those in the program of the client."""
+
+    def reducer_override(self, value):
+        if isinstance(value, type) and value.__module__ == "__main__":
+            setattr(sys.modules["__main__"], value.__name__, value)  # where pickle looks for it
+        return NotImplemented
 
 
 # ---------------------------------------------------------------- the host
@@ -127,6 +150,18 @@ class Link:
 
 # ---------------------------------------------------------------- calls and their answers
 
+class Script(types.ModuleType):
+    """Stands for the program of a client, which a worker does not have."""
+
+    def __getattr__(self, name):
+        if name.startswith("__"):
+            raise AttributeError(name)
+        raise pickle.UnpicklingError(
+            "the worker has no '%s': it is defined in the program that the client runs, or in its notebook. Define it "
+            "in a module that workers can import, too. Or use holdfast.Manager in the client, and install cloudpickle "
+            "there and for the workers: then functions are sent along" % name)
+
+
 def opened(task):
     """The arguments of a call: (args, named), and of a function that was sent along also the function."""
     if "problem" in task:
@@ -163,20 +198,23 @@ class Taker:
     With the name of a thread it takes the calls of the objects of that thread."""
 
     def __init__(self, link, worker, thread=None):
-        self.link, self.worker, self.thread, self.done = link, worker, thread, []
+        self.link, self.worker, self.thread = link, worker, thread
+        self.done = collections.deque()  # which another thread may hand in
 
-    def take(self, wait):
-        done, self.done = self.done, []
+    def take(self, wait, most=1):
+        done = []
+        while self.done:
+            done.append(self.done.popleft())
         try:
-            return self.link.take(self.worker, done, 1, wait, self.thread)
+            return self.link.take(self.worker, done, most, wait, self.thread)
         except (managers.RemoteError, ValueError, TypeError) as error:
             if "ObjectGone" in str(error):
                 raise Gone() from error
             elif not done:
                 raise
             problem = refused("the call has run, but the host refused its answer: %s" % error)
-            return self.link.take(self.worker, [dict(id=each["id"], error=problem) for each in done], 1, wait,
-                                  self.thread)
+            return self.link.take(self.worker, [each if "unstarted" in each else dict(id=each["id"], error=problem)
+                                                for each in done], most, wait, self.thread)
 
     def answer(self, task, **outcome):
         self.done.append(dict(outcome, id=task["id"]))
@@ -190,6 +228,7 @@ class Worker:
     def __init__(self, host, name):
         self.host, self.name = host, name
         self.id = None  # a new one each time that it is attached
+        self.leaving, self._leave = False, queue.SimpleQueue()
         self.number = None  # by which others know it
 
     def offer(self):
@@ -206,6 +245,7 @@ class Worker:
 
     def run(self, attached):
         """Attaches, and does so again whenever the host was away. @param attached: called each time"""
+        threading.Thread(target=self._end, daemon=True).start()
         pause = 0
         while True:
             try:
@@ -230,6 +270,25 @@ class Worker:
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
             time.sleep(pause)
 
+    def leave_on_signal(self):
+        """SIGTERM lets this process end as soon as it has answered the calls that it runs."""
+        signal.signal(signal.SIGTERM, lambda number, frame: self.leave())
+
+    def leave(self):
+        self.leaving = True
+        self._leave.put(None)  # all that is allowed here: a signal may interrupt the thread anywhere
+
+    def _end(self):
+        self._leave.get()
+        try:
+            with Link(self.host) as link:
+                link.ask(WORKERS, "leave", self.id, None)
+        except Exception:
+            pass  # it is not attached, so nobody waits for its answers
+        for stream in sys.stdout, sys.stderr:
+            stream.flush()
+        os._exit(0)
+
     def serve(self, worker, thread=None):
         """Takes calls, over a connection of its own, until the worker has another id."""
         while self.id == worker:
@@ -250,10 +309,16 @@ class Worker:
 class Functions(Worker):
     """Runs functions, one at a time, on the main thread of its process."""
 
+    here = None  # that of this process
+
     def __init__(self, host, name, functions):
         super().__init__(host, name)
+        Functions.here = self
         self.functions, self.begun = functions, queue.SimpleQueue()
         self.current = None  # the call that runs now
+        self.ahead, self.given_up = collections.deque(), set()  # calls that it has taken, too
+        self.batch, self.size = 0, 0  # what it has taken last: a number, and how many calls
+        self.watched, self.watches = queue.SimpleQueue(), False
 
     def offer(self):
         return list(self.functions), {}, True
@@ -263,22 +328,66 @@ class Functions(Worker):
 
     def run(self, attached):
         threading.Thread(target=super().run, args=(attached,), daemon=True).start()
+        threading.Thread(target=self.watch, daemon=True).start()
         while True:
             self.serve(self.begun.get())
 
     def hear(self, news):
-        if news["type"] == "cancel_task" and news["id"] == self.current:
+        if news["type"] == "cancel_task" and news["id"] != self.current:
+            self.given_up.add(news["id"])
+        elif news["type"] == "cancel_task":
             say("holdfast worker %s ends, because nobody waits for the function that it runs" % self.name)
             os._exit(1)  # nothing else interrupts a function; another process begins
 
     def work(self, taker):
+        most = 1
         while True:
-            for task in taker.take(None):
-                if task["type"] == "cancel_task":
-                    continue  # of a call that this thread has finished
-                self.current = task["id"]
-                self.answer(taker, task)
-                self.current = task = None  # keeps nothing alive while it waits
+            self.given_up.clear()
+            self.ahead.extend(task for task in taker.take(None, 0 if self.leaving else most)
+                              if task["type"] != "cancel_task")  # of a call that this thread has finished
+            self.batch, self.size, begun = self.batch + 1, len(self.ahead), time.monotonic()
+            if self.size > 1 and not self.watches:
+                self.watches = True
+                self.watched.put(taker)
+            while True:
+                try:
+                    task = self.ahead.popleft()
+                except IndexError:  # also when they were given back
+                    break
+                if task["id"] not in self.given_up:
+                    self.current = task["id"]
+                    self.answer(taker, task)
+                    self.current = task = None  # keeps nothing alive while it waits
+                if self.leaving or time.monotonic() - begun > AHEAD_S:
+                    self.give_back(taker)
+            most = MOST_AHEAD if time.monotonic() - begun < SHORT_S * self.size else 1
+
+    def give_back(self, taker):
+        """Calls that it has not begun. Whoever takes one out of the line deals with it."""
+        while self.ahead:
+            try:
+                taker.answer(self.ahead.pop(), unstarted=True)
+            except IndexError:
+                return
+
+    def watch(self):
+        """When a function takes longer than those before it, hands in their results and gives back the next calls."""
+        while True:
+            taker, seen = self.watched.get(), None
+            while self.size > 1 and self.batch != seen:
+                seen = self.batch
+                time.sleep(AHEAD_S)
+            self.watches = False  # from now on the next calls are watched anew
+            self.give_back(taker)
+            if taker.done:
+                try:
+                    with Link(self.host) as link:
+                        other = Taker(link, taker.worker)
+                        other.done = taker.done
+                        for news in other.take(0, 0):
+                            self.hear(news)
+                except (OSError, EOFError, Gone, managers.RemoteError):
+                    pass  # the host has lost this worker, and others run its calls
 
     def answer(self, taker, task):
         try:
@@ -287,6 +396,42 @@ class Functions(Worker):
             taker.answer(task, pickle=dumps(function(*args, **named)))
         except BaseException as error:  # sys.exit() too: the caller has to know
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
+
+
+def waits_for_pool(frame):
+    """Whether the code in this frame, or what it has called, waits for tasks that workers run."""
+    while frame is not None:
+        code, one = frame.f_code, frame.f_locals.get("self")
+        if code is managers.BaseProxy._callmethod.__code__ and one._token.typeid in ("Pool", "AsyncResult", "Iterator"):
+            return True
+        elif code in (pool.ApplyResult.wait.__code__, pool.IMapIterator.next.__code__):
+            return hasattr(getattr(one, "_pool", None), "runs_in_workers")
+        frame = frame.f_back
+    return False
+
+
+def lend(worker, about):
+    """Lets another process take the place of this one for as long as its function waits for a pool. Otherwise functions
+    that use pools could occupy all workers, and wait for each other for ever."""
+    main, before, substitute = threading.main_thread().ident, None, None
+    while True:
+        time.sleep(LEND_AFTER_S)
+        current = worker.current
+        waits = current is not None and waits_for_pool(sys._current_frames().get(main))
+        if substitute is not None and (not waits or substitute.poll() is not None):
+            substitute.terminate()  # it finishes its call
+            substitute = None
+        elif waits and substitute is None and before == current and all_are_busy(worker.host):
+            substitute = start(about)
+        before = current if waits else None
+
+
+def all_are_busy(host):
+    try:
+        with Link(host) as link:
+            return not any(each["code"] and each["idle"] for each in link.ask(WORKERS, "offered")["workers"])
+    except (OSError, EOFError, managers.RemoteError):
+        return False  # the host is away
 
 
 class Server(managers.Server):
@@ -485,7 +630,11 @@ def of_manager(type_):
     """What a manager class has registered beside the types that every SyncManager has."""
     if not issubclass(type_, managers.BaseManager):  # a holdfast.Manager, which has such a class for this
         type_ = type_._registered() or managers.SyncManager
-    registry = {typeid: entry for typeid, entry in type_._registry.items()
+    return of_registry(type_._registry)
+
+
+def of_registry(registry):
+    registry = {typeid: entry for typeid, entry in registry.items()
                 if managers.SyncManager._registry.get(typeid) != entry}
     return registry, {typeid: {"doc": summary(entry[0]), "methods": {}} for typeid, entry in registry.items()
                       if entry[0] is not None}
@@ -494,6 +643,7 @@ def of_manager(type_):
 # ---------------------------------------------------------------- Pool
 
 _initialized = set()
+_counts = {}
 
 
 def initialized(number, initializer, initargs, function, args, named):
@@ -504,20 +654,87 @@ def initialized(number, initializer, initargs, function, args, named):
     return function(*args, **named)
 
 
-initialized.__module__ = "holdfast_worker"
+def counted(number, most, function, args, named):
+    """Runs a task of a pool that has maxtasksperchild. After so many, another process takes the place of this one."""
+    _counts[number] = _counts.get(number, 0) + 1
+    if _counts[number] >= most:
+        Functions.here.leave()
+    return function(*args, **named)
+
+
+@functools.lru_cache(maxsize=MOST_PROGRAMS)
+def opened_code(code):
+    """The initializer and the function share their global variables, also from one task to the next."""
+    return pickle.loads(code)
+
+
+def sent(code, number, initargs, chunk, args, named):
+    """Runs a task whose function, and that of the initializer, were sent along. @param chunk: how map() calls them"""
+    initializer, function = opened_code(code)
+    if initializer:
+        initialized((number, hash(code)), initializer, initargs, bool, (), {})
+    return chunk(((function,) + args[0][1:])) if chunk else function(*args, **named)
+
+
+initialized.__module__ = counted.__module__ = sent.__module__ = "holdfast_worker"
+
+
+def is_of_program(function):
+    """Whether no other process can import it."""
+    return isinstance(function, types.FunctionType) and (
+        function.__module__ == "__main__" or "<" in function.__qualname__)
+
+
+class Preparation:
+    """What the workers do beside running a task, as the options of its pool say."""
+
+    def __init__(self, initializer=None, initargs=(), maxtasksperchild=None, by_value=False):
+        """@param by_value: whether functions that workers cannot import are sent along"""
+        if initializer is not None and not callable(initializer):
+            raise TypeError("initializer must be a callable")
+        if maxtasksperchild is not None and (not isinstance(maxtasksperchild, int) or maxtasksperchild <= 0):
+            raise ValueError("maxtasksperchild must be a positive int or None")
+        number = secrets.token_hex(8)
+        self.first = initializer and (number, initializer, tuple(initargs))
+        self.count = maxtasksperchild and (number, maxtasksperchild)
+        self.codes = {}  # by the id of the function
+        self.dumps = None
+        if by_value:
+            try:
+                from cloudpickle import dumps
+                self.dumps = dumps
+            except ImportError:
+                pass  # the worker says what to do
+
+    def of(self, function, args, named):
+        """The task with that: a function and its arguments."""
+        alias = sys.modules["holdfast_worker"]  # by which the worker knows the functions of this file
+        number, initializer, initargs = self.first or (None, None, ())
+        chunk = function if function in (pool.mapstar, pool.starmapstar) else None
+        inner = args[0][0] if chunk else function
+        if self.dumps and (is_of_program(inner) or is_of_program(initializer)):
+            if id(inner) not in self.codes:
+                if len(self.codes) >= MOST_PROGRAMS:
+                    self.codes.clear()
+                self.codes[id(inner)] = inner, self.dumps((initializer, inner))
+            args = ((None,) + args[0][1:],) if chunk else args
+            function, args, named = alias.sent, (self.codes[id(inner)][1], number, initargs, chunk, args, named), {}
+        elif self.first:
+            function, args, named = alias.initialized, self.first + (function, args, named), {}
+        if self.count:
+            function, args, named = alias.counted, self.count + (function, args, named), {}
+        return function, args, named
 
 
 class Elsewhere:
     """Runs the tasks of one pool in the workers of the host. Each thread of the pool has a connection of its own."""
 
-    def __init__(self, host, initializer, initargs):
+    def __init__(self, host, preparation):
         self.host, self.lock, self.links, self.over = host, threading.Lock(), {}, False
-        self.first = initializer and (secrets.token_hex(8), initializer, initargs)
+        self.preparation = preparation
 
     def __call__(self, function, args, named):
-        if self.first:
-            function, args, named = initialized, self.first + (function, args, named), {}
-        return self.link().ask(WORKERS, "run", function, args, named)
+        return self.link().ask(WORKERS, "run", *self.preparation.of(function, args, named))
 
     def link(self):
         thread = threading.get_ident()
@@ -539,15 +756,17 @@ class Elsewhere:
 class Pool(pool.ThreadPool):
     """multiprocessing's own Pool. Its tasks are run by all workers of the host; each of its threads waits for one."""
 
+    runs_in_workers = True
+    _state = None  # until it has begun: wrong options are refused earlier
+
     def __init__(self, host, processes=None, initializer=None, initargs=(), maxtasksperchild=None):
-        if initializer is not None and not callable(initializer):
-            raise TypeError("initializer must be a callable")
+        preparation = Preparation(initializer, initargs, maxtasksperchild)
         if processes is None:
             with Link(host) as link:
                 workers = sum(worker["code"] for worker in link.ask(WORKERS, "offered")["workers"])
             processes = 2 * workers or 1  # while one task runs, the next waits in the host
-        self._elsewhere = Elsewhere(host, initializer, initargs)
-        pool.Pool.__init__(self, processes, None, (), maxtasksperchild)
+        self._elsewhere = Elsewhere(host, preparation)
+        pool.Pool.__init__(self, processes)
         weakref.finalize(self, self._elsewhere.close)
 
     def _setup_queues(self):
@@ -584,22 +803,63 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 
 
-def supervise(processes):
-    """Starts these processes, and another one for each that ends. They end with this one."""
+class Stop:
+    """What SIGTERM and Ctrl-C ask for: the first lets the processes finish their calls, for so many seconds at most,
+    and the second ends them at once."""
+
+    def __init__(self, seconds, directed):
+        """@param directed: whether another process passes its signals on, and ends this one by its input. A signal for
+        a group of processes reaches both, so there a second one means nothing"""
+        self.seconds, self.directed, self.deadline = seconds, directed, None
+        for each in signal.SIGTERM, signal.SIGINT:
+            signal.signal(each, self.hear)
+
+    def hear(self, number, frame):
+        if self.deadline is None:
+            self.deadline = time.monotonic() + self.seconds
+        elif not self.directed:
+            self.deadline = 0
+
+    def let_finish(self, processes):
+        """Returns when they have ended, or when it is time."""
+        for each in processes:
+            each.terminate()
+        told = time.monotonic() + 1
+        while time.monotonic() < self.deadline:
+            running = sum(each.poll() is None for each in processes)
+            if not running:
+                return
+            if time.monotonic() > told:
+                told = self.deadline
+                say("holdfast worker: %d processes finish their calls, for %g s at most; another signal ends them now"
+                    % (running, self.seconds))
+            time.sleep(0.02)
+
+
+def start(about):
+    """Starts a process that ends when this one does."""
+    started = subprocess.Popen([sys.executable, __file__, STARTED], stdin=subprocess.PIPE)
+    try:
+        started.stdin.write(pickle.dumps(about))
+        started.stdin.flush()
+    except OSError:
+        pass  # it has ended already
+    return started
+
+
+def supervise(processes, stop=None):
+    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one."""
     running = {}
-    while True:
+    while stop is None or stop.deadline is None:
         for number, about in enumerate(processes):
             ended = running.get(number)
             if ended is None or ended.poll() is not None:
                 if ended is not None and ended.returncode == UNUSABLE:
                     os._exit(UNUSABLE)
-                running[number] = subprocess.Popen([sys.executable, __file__, STARTED], stdin=subprocess.PIPE)
-                try:
-                    running[number].stdin.write(pickle.dumps(about))
-                    running[number].stdin.flush()
-                except OSError:
-                    pass  # it has ended already
+                running[number] = start(about)
         time.sleep(0.1)
+    for kind in "functions", "objects":  # functions may still use the objects
+        stop.let_finish([running[number] for number in running if processes[number][0] == kind])
 
 
 def allow_many_connections():
@@ -614,19 +874,24 @@ def allow_many_connections():
 
 def started():
     """The main function of a process that supervise() has started."""
-    kind, spec, name, at, authkey, sys.path[:] = pickle.load(sys.stdin.buffer)
+    about = kind, spec, title, at, authkey, sys.path[:] = pickle.load(sys.stdin.buffer)
     signal.signal(signal.SIGINT, lambda number, frame: None)  # Ctrl-C ends the parent, and that ends this process
     end_with_input()
     allow_many_connections()
-    name = "%s-%d" % (name, os.getpid())
+    name = "%s-%d" % (title, os.getpid())
+    sys.modules["__main__"] = Script("__main__")
     try:
         host = Host(at, authkey)
         registry, classes, alone, functions = code_of(host, spec) if spec else ({}, {}, (), {})
     except Exception:
         traceback.print_exc()
         os._exit(UNUSABLE)
-    worker = (Objects(host, name, registry, classes, alone) if kind == "objects"
-              else Functions(host, name, functions))
+    if kind == "objects":
+        worker = Objects(host, name, registry, classes, alone)
+    else:
+        worker = Functions(host, name, functions)
+        threading.Thread(target=lend, args=(worker, about), daemon=True).start()
+    worker.leave_on_signal()
     worker.run(lambda: say("READY " + name, to=1))
 
 
@@ -669,6 +934,8 @@ def main():
     parser.add_argument("--name", help="as others see these workers (default: the code)")
     parser.add_argument("--processes", metavar="N", type=int, default=os.cpu_count(),
                         help="how many run functions, and how many have objects (default: one for each processor)")
+    parser.add_argument("--grace", metavar="SECONDS", type=float, default=30,
+                        help="how long calls may still run after SIGTERM or Ctrl-C (default: %(default)s)")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     try:
@@ -685,10 +952,8 @@ def main():
     about = (options.code, options.name or options.code, options.at, authkey, path)
     # what a manager class returns may be one object for all clients, so one process has it
     objects = 1 if ":" in options.code else options.processes
-    try:
-        supervise([("objects",) + about] * objects + [("functions",) + about] * options.processes)
-    except KeyboardInterrupt:
-        pass
+    supervise([("objects",) + about] * objects + [("functions",) + about] * options.processes,
+              Stop(options.grace, options.end_with_input))
 
 
 if __name__ == "__main__":

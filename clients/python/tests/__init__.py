@@ -1,0 +1,3 @@
+import logging
+
+logging.getLogger("holdfast").addHandler(logging.NullHandler())  # tests break connections all the time

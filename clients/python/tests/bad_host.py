@@ -1,5 +1,6 @@
 """A host that behaves badly, as a script says."""
 import base64
+import contextlib
 import hashlib
 import hmac
 import json
@@ -44,6 +45,7 @@ class BadHost:
                     return
                 for frame in frames.feed(data):
                     if frame.get("address") == "holdfast.auth" and frame["body"]["op"] == "close":
+                        self.dismiss(connection, frame)
                         return
                     if frame.get("address") == "holdfast.auth" and self.handshake:
                         connection.sendall(answer(frame, self.welcome(frame["body"])))
@@ -54,6 +56,9 @@ class BadHost:
         finally:
             connection.close()
 
+    def dismiss(self, connection, frame):
+        """It leaves without a word."""
+
     def welcome(self, body):
         challenge = b"c" * 32
         if body["op"] == "hello":
@@ -63,10 +68,18 @@ class BadHost:
                 "cluster": False, "frame": 1 << 24, "calls": 4096}
 
     def close(self):
-        self.listener.shutdown(socket.SHUT_RDWR)  # wakes the thread that accepts
+        with contextlib.suppress(OSError):
+            self.listener.shutdown(socket.SHUT_RDWR)  # wakes the thread that accepts
         self.listener.close()
         for connection in self.open:
             connection.close()
+
+    def vanish(self):
+        """Closes its port and its connections, as the end of its process does."""
+        self.listener.shutdown(socket.SHUT_RDWR)
+        for connection in self.open:
+            with contextlib.suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)
 
     def __enter__(self):
         return self

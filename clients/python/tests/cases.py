@@ -2,6 +2,7 @@
 import json
 import math
 import pathlib
+import socket
 import threading
 import time
 
@@ -23,16 +24,64 @@ def all_cases():
 
 
 def bears_broken_connections(case):
-    return not case.get("lossless") and not any("timeout" in step for step in case["steps"])
+    return not case.get("lossless") and not any("timeout" in step or "lose" in step for step in case["steps"])
+
+
+class Relay:
+    """Leads one client to the host, until it fails."""
+
+    def __init__(self, host):
+        name, _, port = host.rpartition(":")
+        self.host, self.ends, self.deaf, self.lost = (name, int(port)), [], False, False
+        self.server = socket.create_server(("127.0.0.1", 0))
+        self.address = "127.0.0.1:%d" % self.server.getsockname()[1]
+        threading.Thread(target=self.accept, daemon=True).start()
+
+    def accept(self):
+        while not self.lost:
+            try:
+                near = self.server.accept()[0]
+                far = socket.create_connection(self.host)
+            except OSError:
+                return
+            self.ends += near, far
+            threading.Thread(target=self.pass_on, args=(near, far, False), daemon=True).start()
+            threading.Thread(target=self.pass_on, args=(far, near, True), daemon=True).start()
+
+    def pass_on(self, source, sink, is_answer):
+        try:
+            data = source.recv(1 << 16)
+            while data:
+                if not (is_answer and self.deaf):
+                    sink.sendall(data)
+                data = source.recv(1 << 16)
+        except OSError:
+            pass
+        self.end(source, sink)
+
+    def lose(self):
+        self.lost = True
+        self.end(self.server, *self.ends)
+
+    @staticmethod
+    def end(*sockets):
+        for each in sockets:
+            try:
+                each.shutdown(socket.SHUT_RDWR)
+            except OSError:
+                pass  # it has ended
+            each.close()
 
 
 class Run:
     """One case.
 
-    @param connect: gives a client, which has the methods of holdfast.sync.Connection that are used here"""
+    @param connect: gives a client of the host at an address. It has the methods of holdfast.sync.Connection that are
+        used here"""
 
-    def __init__(self, file, number, case, connect, prefix):
-        self.file, self.case, self.connect = file, case, connect
+    def __init__(self, file, number, case, connect, host, prefix):
+        self.file, self.case, self.connect, self.host = file, case, connect, host
+        self.relays = {step["lose"]: Relay(host) for step in case["steps"] if "lose" in step}
         self.prefix = "%s-%s-%d-" % (prefix, file, number)
         self.clients, self.started, self.saved, self.step = {}, {}, {}, None
 
@@ -55,7 +104,7 @@ class Run:
 
     def client(self, name):
         if name not in self.clients:
-            self.clients[name] = self.connect()
+            self.clients[name] = self.connect(self.relays[name].address if name in self.relays else self.host)
         return self.clients[name]
 
     def name(self, alias):
@@ -110,6 +159,10 @@ class Run:
         elif "cancel" in step:
             client, pending, _ = self.started[step["cancel"]]
             client.cancel(pending)
+        elif "deafen" in step:
+            self.relays[step["deafen"]].deaf = True
+        elif "lose" in step:
+            self.relays[step["lose"]].lose()
         else:
             self.client(step["close"]).close()
 

@@ -12,7 +12,7 @@ from holdfast.protocol import framed
 from .bad_host import KEY, BadHost, answer
 
 PATIENCE_S = 0.6
-LATEST_S = 8  # on a busy machine
+LATEST_S = 60  # on a busy machine
 
 
 def created(frame):
@@ -127,6 +127,15 @@ class BadHostsTest(unittest.TestCase):
                 holdfast.Manager(address, KEY, patience=patience)
             with self.assertRaises(holdfast.Unavailable):
                 asyncio.run(aio.Manager(address, KEY, patience=patience).connect())
+
+    def test_the_wrong_port_is_named(self):
+        for said, port in ((b"\0\0\0\x1a#CHALLENGE#{sha256}\xff123456", "multiprocessing.managers"),
+                           (b"HTTP/1.1 400 Bad Request\r\n\r\n", "HTTP")):
+            with BadHost(lambda connection, frame: connection.sendall(said), handshake=False) as host:
+                with self.assertRaisesRegex(holdfast.Unavailable, "port for %s.*'holdfast serve' prints" % port):
+                    holdfast.Manager(host.address, KEY)
+                with self.assertRaisesRegex(holdfast.Unavailable, "port for %s.*'holdfast serve' prints" % port):
+                    asyncio.run(aio.Manager(host.address, KEY).connect())
 
     def test_a_host_that_says_nothing_at_all(self):
         with BadHost(lambda connection, frame: None, handshake=False) as host:

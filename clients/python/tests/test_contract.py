@@ -4,13 +4,14 @@ import os
 import threading
 import unittest
 
-from holdfast import aio
+from holdfast import aio_connection
 from holdfast.protocol import Call, Settings, addresses_of
 from holdfast.sync import Connection
 from holdfast.values import Opener
 
 from . import cases
 from .host import HOST, KEY, LOSSY
+
 
 
 def settings(at):
@@ -29,7 +30,7 @@ class ForAsyncio:
     loop = None
 
     def __init__(self, at):
-        self.line = aio.Connection(settings(at))
+        self.line = aio_connection.Connection(settings(at))
         self.line.session.opener = Opener(lambda reference: reference, False)
         self.run(self.line.open())
 
@@ -40,18 +41,12 @@ class ForAsyncio:
     def start(self, prefix, op, rest, timeout, callback=None):
         async def start():
             call = Call(prefix, op, rest, timeout)
-            call.wake = self.line.loop.create_future()
-            self.line._start(call)
+            self.line.post(call)
             return call
         return self.run(start())
 
     def result(self, call):
-        async def result():
-            await call.wake
-            if call.error is not None:
-                raise call.error
-            return self.line.session.value(call.body)
-        return self.run(result())
+        return self.run(self.line.outcome(call))
 
     def cancel(self, call):
         async def send():
@@ -75,23 +70,23 @@ class ContractTest(unittest.TestCase):
         cls.thread.join()
         ForAsyncio.loop.close()
 
-    def check(self, connect, wanted=lambda case: True):
-        runs = [cases.Run(file, number, case, connect, "%s-%d" % (self._testMethodName, os.getpid()))
+    def check(self, connect, host, wanted=lambda case: True):
+        runs = [cases.Run(file, number, case, connect, host, "%s-%d" % (self._testMethodName, os.getpid()))
                 for file, number, case in cases.all_cases() if wanted(case)]
         self.assertGreater(len(runs), 100)
         failures = cases.in_parallel(runs)
         self.assertFalse(failures, "%d of %d fail:\n%s" % (len(failures), len(runs), "\n".join(failures)))
 
     def test_threads(self):
-        self.check(lambda: for_threads(HOST))
+        self.check(for_threads, HOST)
 
     def test_asyncio(self):
-        self.check(lambda: ForAsyncio(HOST))
+        self.check(ForAsyncio, HOST)
 
     @unittest.skipUnless(LOSSY, "no network that breaks connections")
     def test_threads_when_connections_break(self):
-        self.check(lambda: for_threads(LOSSY), cases.bears_broken_connections)
+        self.check(for_threads, LOSSY, cases.bears_broken_connections)
 
     @unittest.skipUnless(LOSSY, "no network that breaks connections")
     def test_asyncio_when_connections_break(self):
-        self.check(lambda: ForAsyncio(LOSSY), cases.bears_broken_connections)
+        self.check(ForAsyncio, LOSSY, cases.bears_broken_connections)

@@ -1,4 +1,4 @@
-"""The programs in docs/python.md print what it says."""
+"""The programs in docs/python.md and docs/queues.md print what these say."""
 import contextlib
 import io
 import os
@@ -9,15 +9,28 @@ import sys
 import tempfile
 import unittest
 
+import holdfast
+
 from .host import HOST, KEY, PACKAGES
 
-GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "python.md"
+DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
 
 
 class GuideTest(unittest.TestCase):
-    def test_every_program(self):
-        programs = re.findall(r"^```python\n(.*?)^```", GUIDE.read_text(encoding="utf-8"), re.M | re.S)
-        self.assertGreater(len(programs), 10)
+    def test_the_guide(self):
+        self.run_programs(DOCS / "python.md", 10)
+
+    def test_the_page_about_queues(self):
+        try:
+            self.run_programs(DOCS / "queues.md", 7)
+        finally:
+            with holdfast.Manager(HOST, authkey=KEY) as m:  # another Python may be next
+                for name in ("mails", "orders", "urgent", "plans", "news", "mail-server"):
+                    m.find(name).drop()
+
+    def run_programs(self, page, least):
+        programs = re.findall(r"^```python\n(.*?)^```", page.read_text(encoding="utf-8"), re.M | re.S)
+        self.assertGreater(len(programs), least)
         names = {"__name__": "__main__"}
         before = os.getcwd()
         with tempfile.TemporaryDirectory() as directory:
@@ -31,7 +44,7 @@ class GuideTest(unittest.TestCase):
                         continue  # nothing can start a host here
                     said = io.StringIO()
                     with contextlib.redirect_stdout(said):
-                        exec(compile(program.replace("127.0.0.1:7870", HOST), str(GUIDE), "exec"), names)
+                        exec(compile(program.replace("127.0.0.1:7870", HOST), str(page), "exec"), names)
                     expected = re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
                     self.assertEqual(expected, said.getvalue().splitlines(), program)
             finally:
@@ -40,7 +53,7 @@ class GuideTest(unittest.TestCase):
                     names["m"].shutdown()
 
     def test_the_example(self):
-        example = GUIDE.parents[1] / "examples" / "python-client"
+        example = DOCS.parent / "examples" / "python-client"
         with tempfile.TemporaryDirectory() as directory:
             key = pathlib.Path(directory, "authkey")
             key.write_bytes(KEY)

@@ -8,8 +8,9 @@ import threading
 import unittest
 
 import holdfast
-from holdfast import aio
+from holdfast import aio, aio_proxies, proxy
 
+from . import cases
 from .host import HOST, KEY
 
 
@@ -154,7 +155,7 @@ class ObjectsTest(unittest.TestCase):
     def test_a_later_holder_shuts_out_an_earlier_one(self):
         lock = self.m.named("lock-%d" % random.randrange(1 << 60)).Lock()
         stock, told = self.m.Counter(10), queue.SimpleQueue()
-        early = lock.lease(lease=0.1)
+        early = lock.lease(lease=2)  # long enough for the next call on a busy machine
         early.on_lost(told.put)
         holdfast.guarded(stock, early).add(-1)
         self.assertEqual("expired", told.get(timeout=20))
@@ -186,6 +187,28 @@ class ObjectsTest(unittest.TestCase):
         with self.assertRaises(KeyError):
             with self.m.pipeline() as later:
                 later(numbers).pop("missing")
+
+    def test_pipelines_have_any_length(self):
+        entries, hits = self.m.dict({number: [number] for number in range(10)}), self.m.Counter()
+        with self.m.pipeline() as later:
+            for number in range(12_000):
+                last = later(entries).get(number % 10) if number % 2 else later(hits).add()
+        self.assertEqual(([9], 6_000), (last.result(), hits.get()))
+        jobs = self.m.Queue()
+        with self.m.pipeline() as later:
+            items = [later(jobs).get() for _ in range(3_000)]  # they all wait, and leave room for what they wait for
+            puts = [later(jobs).put(number) for number in range(6_000)]
+        self.assertEqual((list(range(3_000)), None, 3_000), ([item.result() for item in items], puts[0].result(),
+                                                             jobs.qsize()))
+
+    def test_a_lost_lock_guards_nothing(self):
+        stock = self.m.Counter(10)
+        with self.m.named("lock-%d" % random.randrange(1 << 60)).Lock().lease() as held:
+            holdfast.guarded(stock, held).add(-1)
+            held._end("expired")
+            with self.assertRaisesRegex(holdfast.StaleToken, "no longer held .expired"):
+                holdfast.guarded(stock, held).add(-1)
+        self.assertEqual(9, stock.get())
 
     def test_batches(self):
         prices = self.m.dict(plum=1)
@@ -248,7 +271,68 @@ class ObjectsTest(unittest.TestCase):
         with self.assertRaisesRegex(ValueError, "no type is called 'Nothing'"):
             self.m.Nothing()
 
+    def test_what_a_manager_says_about_itself(self):
+        self.assertEqual("<Manager at %s>" % HOST, repr(self.m))
+        pyproject = (cases.CONTRACT.parent / "python" / "pyproject.toml").read_text(encoding="utf-8")
+        self.assertIn('version = "%s"' % holdfast.__version__, pyproject)
+
     # ---------------------------------------------------------------- asyncio
+
+    def test_both_clients_have_the_same_names(self):
+        def names(kind):
+            return {name for name in dir(kind) if name[0] != "_"}
+        same = {name for name in holdfast.__all__ if not isinstance(getattr(holdfast, name), type)}
+        self.assertEqual(set(), same - set(dir(aio)))
+        pairs = [(holdfast.Manager, aio.Manager), (holdfast.Held, aio.Held)]
+        pairs += [(kind, aio_proxies.classes[type_]) for type_, kind in proxy.classes.items()]
+        missing = {kind.__name__: names(kind) - names(other) for kind, other in pairs if names(kind) - names(other)}
+        self.assertEqual({"Value": {"value"}}, missing)  # get() and set(): an attribute cannot be awaited
+
+    def test_a_second_event_loop(self):
+        m = aio.Manager(HOST, KEY)
+
+        async def use():
+            hits = await m.Counter()
+            return await hits.add()
+
+        async def enter():
+            async with m:
+                return await use()
+        self.assertEqual([1, 1], [asyncio.run(enter()) for _ in range(2)])
+        loop = asyncio.new_event_loop()
+        try:
+            loop.run_until_complete(m.connect())
+            with self.assertRaisesRegex(RuntimeError, "belongs to another event loop"):
+                asyncio.run(use())
+            loop.run_until_complete(m.shutdown())
+        finally:
+            loop.close()
+
+    def test_asyncio_pipelines(self):
+        async def use():
+            async with aio.Manager(HOST, KEY) as m:
+                hits, ages = await m.Counter(), await m.dict(ann=41)
+                async with m.pipeline() as later:
+                    answers = [later(hits).add() for _ in range(6_000)]
+                    age = later(ages).get("ann")
+                self.assertEqual((1, 6_000, 41), (await answers[0], await answers[-1].result(), await age))
+                with self.assertRaises(KeyError):
+                    async with m.pipeline() as later:
+                        later(ages).pop("bob")
+                with self.assertRaisesRegex(TypeError, "belongs to the task"):
+                    later(await m.Lock())
+        asyncio.run(use())
+
+    def test_asyncio_programs_hear_of_lost_locks(self):
+        async def use():
+            async with aio.Manager(HOST, KEY) as m:
+                held, told = await m.named("lock-%d" % random.randrange(1 << 60)).Lock().lease(0.2), asyncio.Queue()
+                self.assertEqual((held["token"], None), (held.token, held.lost))
+                held.on_lost(told.put_nowait)
+                self.assertEqual("expired", await asyncio.wait_for(told.get(), 20))
+                with self.assertRaises(holdfast.StaleToken):
+                    await aio.guarded(await m.Counter(), held).add()
+        asyncio.run(use())
 
     def test_asyncio(self):
         asyncio.run(self.use_asyncio())

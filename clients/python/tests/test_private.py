@@ -14,6 +14,7 @@ from .host import PACKAGES
 
 PROGRAM = '''
     import dataclasses
+    import os
     from {module} import Manager
     from multiprocessing import Process
 
@@ -30,6 +31,9 @@ PROGRAM = '''
 
     def add(number):
         return number + added
+
+    def process(number):
+        return os.getpid()
 
     def work(jobs, results, lock):
         while True:
@@ -54,7 +58,31 @@ PROGRAM = '''
                 print(pool.map(square, range(10)), pool.apply(square, (7,)))
             with manager.Pool(2, prepare, (100,)) as pool:
                 print(list(pool.imap(add, range(5))))
+            with manager.Pool(1, maxtasksperchild=1) as pool:
+                print(len(set(pool.map(process, range(6), 2))))
             print(manager.Namespace(x=1), manager.list("ab"), manager.Value("i", 3).value)
+'''
+
+
+REGISTERS = '''
+    import multiprocessing
+    from holdfast import Manager
+
+    class Office(Manager):
+        pass
+
+    class Employee:
+        def __init__(self, name):
+            self.name = name
+
+        def greet(self):
+            return "hello, " + self.name
+
+    if __name__ == "__main__":
+        multiprocessing.set_start_method("{method}")
+        Office.register("Employee", Employee)
+        with Office() as manager:
+            print(manager.Employee("ann").greet())
 '''
 
 
@@ -89,17 +117,18 @@ class Office(holdfast.Manager):
 
 
 Office.register("Employee", Employee)
+Office.register("set", Employee)
 
 
 @unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
 class PrivateTest(unittest.TestCase):
     maxDiff = None
 
-    def said(self, module):
+    def said(self, text, **words):
         with tempfile.TemporaryDirectory() as directory:
             program = os.path.join(directory, "program.py")
             with open(program, "w") as file:
-                file.write(textwrap.dedent(PROGRAM).format(module=module))
+                file.write(textwrap.dedent(text).format(**words))
             ended = subprocess.run([sys.executable, program], stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                                    timeout=60, universal_newlines=True,
                                    env=dict(os.environ, PYTHONPATH=PACKAGES))
@@ -113,6 +142,10 @@ class PrivateTest(unittest.TestCase):
             self.assertEqual((1100.0, "bob"), (bob.raise_salary(percent=10), bob.name_of()))
             with self.assertRaisesRegex(NoBudget, "too much"):
                 bob.raise_salary(90)
+            self.assertEqual("ann", office.set("ann", 1).name_of())
+            self.assertEqual("eve", office.named("eve").set("eve", 1).name_of())
+            with holdfast.Manager(office.address, office._host.key) as other:
+                self.assertEqual(2, len(other.set("ab")), "other programs keep the type of the host")
 
     @unittest.skipUnless(os.path.isdir("/proc/self"), "no /proc here")
     def test_the_host_ends_with_a_program_that_is_killed(self):
@@ -134,4 +167,9 @@ class PrivateTest(unittest.TestCase):
         self.assertIsInstance(asyncio.run(use()), NoBudget)
 
     def test_it_prints_the_same(self):
-        self.assertEqual(self.said("multiprocessing"), self.said("holdfast"))
+        self.assertEqual(self.said(PROGRAM, module="multiprocessing"), self.said(PROGRAM, module="holdfast"))
+
+    def test_a_class_that_the_program_registers_when_it_runs(self):
+        for method in "fork", "forkserver", "spawn":
+            with self.subTest(method):
+                self.assertEqual("hello, ann\n", self.said(REGISTERS, method=method))

@@ -20,10 +20,10 @@ START_S = 60
 
 
 class Served:
-    """A host that keeps its objects, at the same address each time it is started."""
+    """A host that is at the same address each time it is started."""
 
-    def __init__(self, directory):
-        self.directory, self.at = directory, "127.0.0.1:0"
+    def __init__(self, directory, *options):
+        self.directory, self.options, self.at = directory, options, "127.0.0.1:0"
         self.start()
 
     def start(self):
@@ -31,7 +31,7 @@ class Served:
         while True:
             self.process = subprocess.Popen(
                 private.command() + ["serve", "--bridge", self.at, "--python", "off", "--http", "off",
-                                     "--data", self.directory],
+                                     "--data", self.directory, *self.options],
                 stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
             ready = self.process.stdout.readline()
             if ready.startswith(b"READY "):

@@ -8,6 +8,7 @@ import os
 import queue
 import random
 import signal
+import sys
 import threading
 import time
 import unittest
@@ -15,6 +16,7 @@ import warnings
 
 import holdfast
 from holdfast import aio
+from holdfast.sync import _take
 
 from .host import HOST, KEY
 
@@ -127,6 +129,30 @@ class SharingTest(unittest.TestCase):
             self.assertTrue(jobs.empty())
         finally:
             signal.setitimer(signal.ITIMER_REAL, 0)
+            signal.signal(signal.SIGALRM, before)
+
+    @unittest.skipIf(sys.version_info < (3, 10), "here not even 'with' releases a lock whenever an exception comes")
+    def test_an_interrupted_thread_leaves_no_lock_behind(self):
+        def interrupt(number, frame):
+            raise Interrupted
+
+        def use(lock):
+            taken = []
+            try:
+                _take(lock, taken)
+            finally:
+                if True in taken:
+                    lock.release()
+        before = signal.signal(signal.SIGALRM, interrupt)
+        try:
+            for _ in range(100):
+                lock = threading.Lock()
+                with self.assertRaises(Interrupted):
+                    signal.setitimer(signal.ITIMER_REAL, 0.0005)
+                    while True:
+                        use(lock)
+                self.assertFalse(lock.locked())
+        finally:
             signal.signal(signal.SIGALRM, before)
 
     def test_a_task_can_be_cancelled_at_any_point(self):

@@ -15,6 +15,9 @@
   <!-- Likewise when a node cannot join its cluster: the command names the address and the reason. -->
   <logger name="com.hazelcast.instance.AddressPicker" level="OFF"/>
   <logger name="io.vertx.core.impl.VertxImpl" level="OFF"/>
+  <!-- Holdfast itself says in one line that another host has gone. -->
+  <logger name="io.vertx.core.eventbus.impl.clustered.ClusteredEventBus" level="OFF"/>
+  <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <!-- What goes wrong with the journal, Holdfast says itself, with what to do about it. -->
   <logger name="org.apache.ratis" level="OFF"/>
   <!-- When a server stops, Vert.x takes its event loops away before it closes the listening socket: whoever connects in

@@ -2,6 +2,7 @@
 // Prints what failed, then 'DONE' with the number of runs. 'lossy' leaves out the cases that need their connection.
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { connect, createServer } from 'node:net';
 import { Pattern } from './contract_pattern.mjs';
 
 const require = createRequire(import.meta.url);
@@ -27,17 +28,43 @@ async function within(promise, otherwise) {
   }
 }
 
+/** Leads one client to the host, until it fails. */
+class Relay {
+  #sockets = [];
+  #server = createServer((near) => {
+    const [host, port] = address.split(':');
+    const far = connect(Number(port), host);
+    this.#sockets.push(near, far);
+    near.on('data', (bytes) => far.write(bytes)).on('close', () => far.destroy()).on('error', () => {});
+    far.on('data', (bytes) => this.deaf || near.write(bytes)).on('close', () => near.destroy()).on('error', () => {});
+  });
+
+  deaf = false;
+
+  async open() {
+    await new Promise((listens) => { this.#server.listen(0, '127.0.0.1', listens); });
+    return `127.0.0.1:${this.#server.address().port}`;
+  }
+
+  lose() {
+    this.#server.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+}
+
 /** One run of one case, step by step. */
 class CaseRun {
   #case;
   #number = ++runs;
   #sessions = new Map();
+  #relays = new Map(); // of the clients that are lost
   #started = new Map();
   #saved = new Map();
   #pattern = new Pattern((tag, name) => this.#standIn(tag, name));
 
   constructor(file, each) {
     this.#case = { type: file, objects: {}, ...each, file };
+    for (const { lose } of each.steps) if (lose) this.#relays.set(lose, new Relay());
   }
 
   async run() {
@@ -71,6 +98,10 @@ class CaseRun {
     } else if (step.cancel) {
       const { call, session } = this.#started.get(step.cancel);
       session.cancel(call);
+    } else if (step.deafen) {
+      this.#relays.get(step.deafen).deaf = true;
+    } else if (step.lose) {
+      this.#relays.get(step.lose).lose();
     } else {
       await (await this.#session(step.close)).close();
     }
@@ -100,8 +131,12 @@ class CaseRun {
   }
 
   #session(name) {
-    if (!this.#sessions.has(name)) this.#sessions.set(name, openSession(address, { key: Buffer.from(key, 'hex') }));
+    if (!this.#sessions.has(name)) this.#sessions.set(name, this.#open(this.#relays.get(name)));
     return this.#sessions.get(name);
+  }
+
+  async #open(relay) {
+    return openSession(relay ? await relay.open() : address, { key: Buffer.from(key, 'hex') });
   }
 
   #name(alias) {
@@ -167,7 +202,8 @@ function show({ result, error }) {
 const cases = readdirSync(DIRECTORY).filter((file) => file.endsWith('.json'))
   .flatMap((file) => Pattern.parse(readFileSync(new URL(file, DIRECTORY), 'utf8')).cases
     .map((each) => ({ file: file.slice(0, -5), each })))
-  .filter(({ each }) => extent === 'all' || !(each.lossless || each.steps.some((step) => 'timeout' in step)));
+  .filter(({ each }) => extent === 'all'
+    || !(each.lossless || each.steps.some((step) => 'timeout' in step || 'lose' in step)));
 const failures = [];
 const end = performance.now() + 1_000 * seconds;
 do {

@@ -109,14 +109,23 @@ def with_attributes(value):
     return value
 
 
+def can_be_sent(make):
+    """Python 3.14 pickles nothing of itertools."""
+    try:
+        ForkingPickler.dumps(make())
+        return True
+    except TypeError:
+        return sys.version_info < (3, 14)
+
+
 def standard():
-    for name, make in ITERABLES.items():
+    for name, make in filter(lambda each: can_be_sent(each[1]), ITERABLES.items()):
         line('items', name, make(), list(make()))
         iterator = make()
         if len(list(make())) > 2 and hasattr(iterator, '__next__'):
             line('items', name + '-advanced', advanced(iterator, 2), list(make())[2:])
             line('items', name + '-done', advanced(make(), len(list(make()))), [])
-    for name, make in REFUSED.items():
+    for name, make in filter(lambda each: can_be_sent(each[1]), REFUSED.items()):
         line('refused', name, make())
     for i, (value, plain) in enumerate(EQUAL):
         line('equal', '%s-%d' % (type(value).__name__, i), value, plain)

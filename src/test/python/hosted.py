@@ -6,6 +6,7 @@ import sqlite3
 import sys
 import threading
 import time
+from multiprocessing import current_process
 from multiprocessing.managers import SyncManager
 
 
@@ -80,6 +81,10 @@ def square(number):
     return number * number
 
 
+def process(number):
+    return os.getpid()
+
+
 def slow_square(number):
     time.sleep(0.005)
     return number * number
@@ -106,6 +111,14 @@ class Cell:
         """How many Cells there are, and how many pieces of memory are in use."""
         gc.collect()
         return sum(isinstance(each, Cell) for each in gc.get_objects()), sys.getallocatedblocks()
+
+
+def nested(host, port, number):
+    """A task that uses a pool itself."""
+    client = SyncManager((host, port), current_process().authkey)
+    client.connect()
+    with client.Pool(1) as tasks:
+        return sum(tasks.map(square, range(number)))
 
 
 def die_once(path):
@@ -149,6 +162,7 @@ class Office(SyncManager):
 
 
 Office.register("get_jobs", lambda: jobs)
+Office.register("set", Accounts)  # the name of a type that the host has
 Office.register("Cell", Cell)
 Office.register("Accounts", Accounts, exposed=("add", "sum"))
 Office.register("numbers", lambda: iter(range(3)), exposed=("__next__",))

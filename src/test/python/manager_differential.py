@@ -30,7 +30,7 @@ from multiprocessing.managers import BaseProxy, RemoteError, SyncManager
 HERE = os.path.dirname(os.path.abspath(__file__))
 CALL_S = 20  # none of the operations waits so long
 Listed = collections.namedtuple("Listed", "kind operation theirs ours reason ends before", defaults=(False, (9,)))
-Worded = collections.namedtuple("Worded", "kind operation side said put reason before", defaults=((9,),))
+Worded = collections.namedtuple("Worded", "kind operation side said put reason before since", defaults=((9,), (0,)))
 
 # What may differ: expressions for the kind, the operation, and both outcomes. Behind one that ends its sequence the two
 # objects are no longer expected to hold the same. Some are for Pythons before a version.
@@ -62,6 +62,9 @@ LISTED = [
            "reverse can be anything since 3.12", True, (3, 12)),
     Listed("condition", r"^o\.notify\(-1\)$", r"^builtins\.ValueError: ", r"^NoneType None$",
            "accepted since 3.9 or 3.10", False, (3, 10)),
+    Listed("set", r" & |\.intersection", r"^set\{.*(bool|int|float|complex) ", r"^set\{.*(bool|int|float|complex) ",
+           "which of two equal items an intersection has depends on the sizes of the sets", True),
+    Listed("set", "", r"^str [\"']\{", r"^str [\"']\{", "the order of a set's items has no meaning"),
 ]
 
 # Outcomes that are the same but for these words: what one side said is put as the other has it, and then they must be
@@ -96,7 +99,17 @@ WORDED = [
            r"lock expected 0 arguments, got \2", "made by a function until 3.12", (3, 13)),
     Worded("namespace", r"^DELATTR\(", "ours", r"'Namespace' object has no attribute '(\w+)'$", r"\1",
            "in more words since 3.11", (3, 11)),
-]
+] + [Worded(".*", *words, "in other words since 3.14", since=(3, 14)) for words in (
+    (r"\.index\(", "ours", r"ValueError: .* is not in list$", "ValueError: list.index(x): x not in list"),
+    (ANY, "theirs", r"cannot use '\w+' as a (?:dict key|set element) \((.*)\)$", r"\1"),
+    ("1e10", "theirs", "for C PyTime_t$", "for platform time_t"),
+    (r" [|&^-] ", "theirs", "'SetProxy'", "'set'"),
+    (ANY, "theirs", r"(builtins\.TypeError: )(?:object is not iterable|C(annot convert dictionary .*))$",
+     r"\1cannot convert dictionary update sequence element #0 to a sequence"),
+    (ANY, "theirs", "^RemoteError: Cannot convert dictionary", "RemoteError: TypeError: cannot convert dictionary"),
+    (ANY, "theirs", r"TypeError: __\w+__ (expected \d)", r"TypeError:  \1"),
+    (ANY, "theirs", "(cannot be interpreted as an integer) or float$", r"\1"),
+)]
 
 # Operations are source text: o is the object's proxy, m the manager. Capital letters in braces are replaced.
 KEYS = ["0", "1", "True", "1.0", "-1", "'a'", "'b'", "''", "None", "b'a'", "(1, 'a')", "(1, (2.0,))", "2 ** 70", "0.5",
@@ -336,7 +349,7 @@ class Comparison:
         """Whether the outcomes are the same once the words of WORDED are put alike."""
         used = []
         for worded in WORDED:
-            if (sys.version_info < worded.before and re.fullmatch(worded.kind, kind)
+            if (worded.since <= sys.version_info < worded.before and re.fullmatch(worded.kind, kind)
                     and re.search(worded.operation, text)):
                 before = theirs, ours
                 if worded.side == "theirs":

@@ -18,7 +18,7 @@ class Client(SyncManager):
     pass
 
 
-for typeid in ("Accounts", "Cell", "get_jobs", "numbers", "Unheard"):
+for typeid in ("Accounts", "Cell", "get_jobs", "numbers", "set", "Unheard"):
     Client.register(typeid)
 
 
@@ -78,6 +78,7 @@ def pool(client):
         assert "the function has left" in str(raises(RemoteError, tasks.apply, hosted.leave))
         assert "pickle" in str(raises(TypeError, tasks.apply, hosted.unpicklable))
         assert "hosted_elsewhere" in str(raises(RemoteError, tasks.apply, hosted_elsewhere()))
+        assert "defined in the program that the client runs" in str(raises(RemoteError, tasks.apply, raises))
         assert "cannot be opened here" in str(raises(Exception, tasks.apply, hosted.square, (hosted.Unopenable(),)))
         raises(ZeroDivisionError, tasks.apply, divmod, (1, 0))
         seen = client.list()
@@ -85,6 +86,11 @@ def pool(client):
         assert seen[:] == [1, 2], seen
     with client.Pool(2, hosted.greet, ("hello",)) as tasks:
         assert set(tasks.imap(hosted.greeting, range(5), 2)) == {"hello"}
+    with client.Pool(1, maxtasksperchild=1) as tasks:
+        assert len(set(tasks.map(hosted.process, range(6), 2))) == 3
+    with client.Pool(1, hosted.greet, ("hello",), maxtasksperchild=2) as tasks:
+        assert tasks.map(hosted.greeting, range(5), 1) == ["hello"] * 5
+    assert "maxtasksperchild must be" in str(raises(RemoteError, client.Pool, 1, None, (), 0))
 
 
 def lost(client, rounds):
@@ -96,6 +102,14 @@ def lost(client, rounds):
             got = [next(results) for _ in range(10)]
             os.kill(victim, signal.SIGKILL)
             assert got + list(results) == [n * n for n in range(200)]
+
+
+def nested(client):
+    """Tasks that use pools occupy all workers, and their own tasks run all the same."""
+    host, port = client.address
+    with client.Pool(5) as tasks:
+        assert tasks.starmap(hosted.nested, [(host, port, n) for n in range(5)], 1) == [0, 0, 1, 5, 14]
+        assert tasks.map(hosted.square, range(5), 1) == [0, 1, 4, 9, 16]
 
 
 def left_alone(cell):
@@ -149,6 +163,9 @@ def registered(client):
     assert raises(StopIteration, numbers._callmethod, "__next__")
     accounts = client.Accounts("ann")
     assert raises(AttributeError, getattr, accounts, "refuse")
+    assert str(client.set(owner="bob")) == "Accounts of bob"  # the host's type has no such argument
+    assert sorted(client.set([2, 1])._getvalue()) == [1, 2]
+    assert "expected at most 1 argument" in str(raises(RemoteError, client.dict, 1, 2))
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,6 +43,7 @@ public final class ThreeHosts {
     long millis = Long.parseLong(arguments[1]);
     int strikes = Integer.parseInt(arguments[2]);
     Path directory = Path.of(arguments[3]);
+    System.setProperty(HostJvm.AS_SERVED, "true");
     Vertx vertx = Vertx.vertx();
     String aloneAt = ClusterOfHosts.freeAddress();
     HostProcess alone = new HostProcess(directory.resolve("alone"),
@@ -55,6 +57,7 @@ public final class ThreeHosts {
       SharedCounter other = cluster.connect(vertx, cluster.others().get(0)).counter(COUNTER);
       SharedCounter single = SharedObjects.connect(vertx, BridgeAddress.of(aloneAt, HostProcess.KEY))
           .toCompletionStage().toCompletableFuture().get().counter(COUNTER);
+      rate(other::add, 1, 3 * millis * rounds); // four compilers share the processors
       compare("add, 1 in flight: another host / the owner", other::add, owner::add, 1, rounds, millis);
       compare("get, 1 in flight: another host / the owner", other::get, owner::get, 1, rounds, millis);
       compare("add, 1 in flight: the owner / a host alone", owner::add, single::add, 1, rounds, millis);

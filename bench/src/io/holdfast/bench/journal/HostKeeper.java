@@ -5,7 +5,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.object.HandoffBatch;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Context;
@@ -36,8 +36,8 @@ final class HostKeeper implements Keeper {
 
   /** A host with a journal. */
   static Host durable(Vertx vertx, JournalOptions options) {
-    return join(Host.start(vertx, new HostOptions().setJournal(RaftJournal.open(options,
-        RaftJournal.Surroundings.of(options.getDirectory(), HostKeeper::inOneBurst, progress -> { })))));
+    return join(Host.start(vertx, new HostOptions().setJournal(DiskJournal.open(options,
+        DiskJournal.Surroundings.of(options.getDirectory(), HostKeeper::inOneBurst, progress -> { })))));
   }
 
   /** A host without. */

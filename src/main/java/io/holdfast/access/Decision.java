@@ -1,6 +1,9 @@
 package io.holdfast.access;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The decision about a call of which only the object's name and the operation may be known yet. */
+@ApiStatus.Internal
 public enum Decision {
   ALLOWED,
   DENIED,

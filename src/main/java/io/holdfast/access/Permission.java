@@ -2,7 +2,9 @@ package io.holdfast.access;
 
 import io.holdfast.model.Names;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Allows some operations on some objects.
@@ -12,11 +14,15 @@ import java.util.regex.Pattern;
  * @param operations wire names, or {@value #ALL} for all, or {@value #READS} for those that are declared to read only.
  *     {@code call:score} allows {@code call} with the text {@code score} as its first argument, and no other
  */
+@ApiStatus.Internal
 public record Permission(List<NamePattern> objects, List<String> types, List<String> operations) {
   /** Stands for every operation. */
   public static final String ALL = "*";
   /** Stands for every operation that changes nothing. */
   public static final String READS = "reads";
+  /** What version 0.1 called some operations. Files of users that were written for it still allow them. */
+  private static final Map<String, String> FORMER_NAMES = Map.of("await", "wait", "signal", "notify", "signal_all",
+      "notify_all");
   /** The greatest number of patterns, of types and of operations of one permission. */
   public static final int MOST_ITEMS = 100;
   /** Separates an operation from its first argument. */
@@ -80,7 +86,8 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
   }
 
   private boolean names(String operation) {
-    return operations.contains(ALL) || operations.contains(operation) || operations.contains(operationOf(operation));
+    return operations.contains(ALL) || operations.contains(operation) || operations.contains(operationOf(operation))
+        || FORMER_NAMES.containsKey(operation) && operations.contains(FORMER_NAMES.get(operation));
   }
 
   /** What it says of a call when neither the object's type nor the argument is known yet. */

@@ -3,11 +3,13 @@ package io.holdfast.access;
 import io.holdfast.error.HoldfastException.Denied;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The identity behind a call: a connected user, or the trusted principal that may do everything. Permissions are
  * checked for each call, so a change applies to the next one. Thread-safe.
  */
+@ApiStatus.Internal
 public final class Principal {
   /** Everybody who has the shared key, runs in this JVM or is another node of the cluster. May do everything. */
   public static final Principal TRUSTED = new Principal(null, null, "", () -> { });

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An entry of the file of users.
@@ -12,6 +13,7 @@ import javax.security.auth.x500.X500Principal;
  * @param inbound event-bus addresses that the user may send and publish to, if the host permits them
  * @param outbound event-bus addresses that the user may register at, if the host permits them
  */
+@ApiStatus.Internal
 public record UserEntry(String name, UserKey key, Optional<String> certificate, List<Permission> permissions,
     List<NamePattern> inbound, List<NamePattern> outbound) {
   /** The greatest number of permissions, and of patterns of addresses either way. */

@@ -1,8 +1,10 @@
 package io.holdfast.access;
 
 import java.nio.charset.StandardCharsets;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A user's key: text that never shows in a log. */
+@ApiStatus.Internal
 public final class UserKey {
   /** The fewest and the most characters. None is longer than a block of SHA-256: all take equal time to prove. */
   public static final int LEAST = 16;

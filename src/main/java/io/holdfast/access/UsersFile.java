@@ -1,12 +1,12 @@
 package io.holdfast.access;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.value.BadJson;
+import io.holdfast.value.HandwrittenJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The users of a host, as read from their file. The file contains keys. So it is written for its owner only, and
@@ -43,10 +44,7 @@ public record UsersFile(Map<String, UserEntry> users) {
   /** A file without users. */
   public static final UsersFile EMPTY = new UsersFile(Map.of());
 
-  private static final JsonMapper MAPPER = JsonMapper.builder()
-      .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-      .build();
+  private static final JsonMapper MAPPER = new JsonMapper();
   private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
   /** @throws BadUsersFile if there are too many, or two have the same key */
@@ -70,6 +68,7 @@ public record UsersFile(Map<String, UserEntry> users) {
   }
 
   /** Returns a copy with this user, who replaces any user of the same name. */
+  @ApiStatus.Internal
   public UsersFile with(UserEntry user) {
     Map<String, UserEntry> more = new LinkedHashMap<>(users);
     more.put(user.name(), user);
@@ -130,13 +129,9 @@ public record UsersFile(Map<String, UserEntry> users) {
   static UsersFile parse(byte[] content) {
     JsonNode root;
     try {
-      root = MAPPER.readTree(content);
-    } catch (JsonProcessingException e) {
-      // not the parser's own message, which may quote a key
-      throw new BadUsersFile((e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ", column "
-          + e.getLocation().getColumnNr() + ": ") + "not JSON, or a field occurs twice; docs/access.md shows the form");
-    } catch (IOException e) {
-      throw new BadUsersFile("not JSON in UTF-8; docs/access.md shows the form");
+      root = HandwrittenJson.read(content); // whose messages quote no key
+    } catch (BadJson e) {
+      throw new BadUsersFile(e.getMessage() + "; docs/access.md shows the form");
     }
     if (!root.isObject()) {
       throw new BadUsersFile("the file: must be an object with users");

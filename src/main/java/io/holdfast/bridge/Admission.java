@@ -167,7 +167,8 @@ final class Admission {
 
   private void accept(String replyAddress, Handshake.Login request, Principal proved, Session session,
       boolean resumed) {
-    connection.admitted(session, proved, request.idleMs(), request.frameBytes(), request.pickles());
+    connection.admitted(session, proved, request.idleMs(), request.frameBytes(), request.pickles(),
+        request.confirms());
     DictValue answer = handshake.accept(request, session, resumed, setup.host().repeatsCalls(), setup.options());
     if (session.quiet().isComplete() && session.kept().succeeded()) {
       connection.reply(replyAddress, answer);

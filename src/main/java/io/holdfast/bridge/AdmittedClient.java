@@ -21,6 +21,8 @@ import io.holdfast.wire.CallFields;
  * own watches. On the event loop of its connection only.
  */
 final class AdmittedClient {
+  private static final String PUT_BACK = "put_back"; // of the host: the answer of a batch over several objects
+
   private final BridgeConnection connection;
   private final BridgeSetup setup;
   private final Host host;
@@ -30,6 +32,7 @@ final class AdmittedClient {
   private final Caller defaultCaller;
   private final ConnectionOutput out;
   private final OpenCalls calls;
+  private final UnreadAnswers unread;
   private PlainTraffic plain; // null until the client uses the event bus
   private Watches watches; // null until the client watches something
 
@@ -44,6 +47,7 @@ final class AdmittedClient {
     host = setup.host();
     options = setup.options();
     defaultCaller = new Caller(session.id(), "", Call.NOT_REPEATED, 0);
+    unread = new UnreadAnswers(connection.loop(), host, session, defaultCaller);
   }
 
   /** @throws HoldfastException saying why the frame is refused */
@@ -57,6 +61,8 @@ final class AdmittedClient {
           + "register at '" + Addresses.WATCH + "<name>'");
     } else if (Addresses.isCall(frame.address)) {
       call(frame);
+    } else if (frame.address.equals(Addresses.RECEIVED)) {
+      unread.received(number(frame, "call"));
     } else if (frame.address.equals(Addresses.CANCEL)) {
       cancel(frame);
     } else if (frame.address.equals(Addresses.AUTH)) {
@@ -85,6 +91,7 @@ final class AdmittedClient {
     if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null || !fields.holder.isEmpty()) {
       caller = new Caller(session.id(), fields.holder, fields.callId, fields.floor, fields.open);
       session.advanceFloor(caller.firstOpen());
+      unread.confirmedBelow(caller.firstOpen());
     }
     session.called();
     BridgeCall call = new BridgeCall(connection, frame.address, frame.replyAddress,
@@ -94,7 +101,11 @@ final class AdmittedClient {
       return;
     }
     connection.requireRunning();
-    calls.start(call, principal);
+    if (call.target().name().isEmpty() && call.operation().equals(PUT_BACK)) {
+      unread.putBack(call);
+    } else {
+      calls.start(call, principal);
+    }
   }
 
   private static String objectName(InboundFrame frame) {
@@ -133,10 +144,24 @@ final class AdmittedClient {
     out.reply(frame.replyAddress, DictValue.of("result", found));
   }
 
+  private static long number(InboundFrame frame, String field) {
+    if (frame.bodyValue() instanceof DictValue body && body.get(field) instanceof IntValue number) {
+      return number.value();
+    }
+    throw new BadArguments("a frame to '" + frame.address + "' needs the body {\"" + field + "\": number}");
+  }
+
+  UnreadAnswers unread() {
+    return unread;
+  }
+
   // ---------------------------------------------------------------- watching
 
   private void watch(InboundFrame frame) {
     if (frame.type == FrameType.REGISTER) {
+      if (connection.isStopping() && host.isSurvived()) {
+        return; // the client registers again when it has connected again
+      }
       connection.requireRunning();
       if (watches == null) {
         watches = new Watches(connection, setup, defaultCaller, principal, out);
@@ -189,7 +214,11 @@ final class AdmittedClient {
           + "' now has only the operation close, not " + Admission.shown(body.get("op")));
     }
     String replyAddress = frame.replyAddress; // the frame will be another by then
+    if (Handshake.has(body, "floor")) {
+      session.advanceFloor(number(frame, "floor"));
+    }
     connection.answersLater();
+    unread.tell();
     HandoffBatch.now(); // calls before the goodbye still run
     host.sessions().end(session).onComplete(ended -> connection.loop().run(
         () -> connection.answeredLate(replyAddress, ended.cause())));
@@ -197,6 +226,8 @@ final class AdmittedClient {
   }
 
   void endSession() {
+    unread.tell();
+    HandoffBatch.now();
     host.sessions().end(session);
   }
 
@@ -206,7 +237,7 @@ final class AdmittedClient {
 
   /** The host is stopping. */
   void stop() {
-    if (watches != null) {
+    if (watches != null && !host.isSurvived()) {
       watches.end(BridgeConnection.hostStops());
     }
   }
@@ -220,6 +251,8 @@ final class AdmittedClient {
       watches.end(null);
     }
     principal.leave();
+    unread.tell();
+    HandoffBatch.now();
     host.sessions().detach(session, connection);
   }
 }

@@ -73,7 +73,10 @@ public final class Bridge {
       BridgeListener listener = new BridgeListener(setup, port);
       listeners.add(listener);
       return listener;
-    }, new DeploymentOptions().setInstances(setup.loops().size())).map(id -> new Bridge(setup, listeners, id));
+    }, new DeploymentOptions().setInstances(setup.loops().size())).map(id -> {
+      host.ports().put("bridge", listeners.get(0).port());
+      return new Bridge(setup, listeners, id);
+    });
   }
 
   private static List<EventExecutor> eventLoops(Vertx vertx) {
@@ -88,6 +91,16 @@ public final class Bridge {
     return challenge;
   }
 
+  /**
+   * Uses the certificates of these options for new connections. Has no effect without TLS.
+   *
+   * @return fails if they cannot be read; then the bridge goes on with those that it has
+   */
+  public Future<Void> renewTls(BridgeOptions options) {
+    return !options.net().isSsl() || !setup.options().net().isSsl() ? Future.succeededFuture()
+        : Future.join(listeners.stream().map(listener -> listener.renewTls(options)).toList()).mapEmpty();
+  }
+
   /** The port the bridge listens on. */
   public int port() {
     return listeners.get(0).port();
@@ -98,12 +111,18 @@ public final class Bridge {
     return setup.limiter().connections();
   }
 
+  /** Changes the most connections at a time. Those above a new limit stay. */
+  public void setConnections(int most) {
+    setup.limiter().setMostConnections(most);
+  }
+
   /**
    * Stops accepting connections and calls. Running calls are answered, waiting calls fail with {@code Unavailable}, and
    * all connections close within 5 s. The host keeps running.
    */
   public Future<Void> stop() {
     leaveMetrics.run();
+    setup.host().ports().remove("bridge", port());
     List<Future<Void>> stopped = listeners.stream().map(BridgeListener::stop).toList();
     return Future.join(stopped).transform(done -> setup.host().vertx().undeploy(deployment));
   }

@@ -54,7 +54,7 @@ final class BridgeCall extends Call {
       return null;
     }
     try {
-      ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, connection.pickles());
+      ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, connection.pickles(), true);
       return null;
     } catch (FrameOutput.FrameTooLong | MalformedValue e) {
       return new TooLarge(this + " had no effect: its answer is " + e.getMessage() + ", the limit for a frame of this "
@@ -68,6 +68,11 @@ final class BridgeCall extends Call {
     result = value;
     failure = why;
     connection.loop().answered(this);
+  }
+
+  @Override
+  public boolean confirms() {
+    return replyAddress != null && connection.confirms();
   }
 
   BridgeConnection connection() {

@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.FrameMemory;
 import io.holdfast.host.Session;
 import io.holdfast.value.DictValue;
+import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -24,6 +25,10 @@ import io.vertx.core.net.NetSocket;
  */
 final class BridgeConnection implements Session.Attachment {
   private static final long GOODBYE_MS = 1_000;
+  /** When the host stops, calls that run are answered within this time. Those that wait are repeated later. */
+  private static final long LAST_ANSWERS_MS = 200;
+  /** Clients of this bridge speak sooner, also on a busy machine. */
+  private static final long SILENT_MS = 3_000;
   /** If the memory for answers is full, a client that does not read is cut this many times sooner. */
   private static final int SHORT_OF_MEMORY = 10;
 
@@ -41,10 +46,13 @@ final class BridgeConnection implements Session.Attachment {
   private Admission admission; // null once the client is known
   private AdmittedClient client; // null until it is known
   private int frameBytes;
+  private boolean confirms;
   private PickledValues pickles; // null if the client wants JSON
   private long idleMs;
+  private boolean directed; // to the port that it may have meant
   private boolean goingOn;
   private boolean stopping;
+  private long stoppingMs; // since when
   private boolean ending; // says no more than what is owed, then closes
   private boolean answersLater; // of a wrong key after a while, of the goodbye when it is kept
   private boolean closed;
@@ -71,6 +79,7 @@ final class BridgeConnection implements Session.Attachment {
 
   /** @param full why the host accepts no more connections; null if it accepts this one */
   void open(HoldfastException full) {
+    VanishedPeers.notice(((NetSocketInternal) socket).channelHandlerContext().channel());
     socket.handler(reader::received);
     socket.closeHandler(gone -> closed());
     socket.exceptionHandler(broken -> { }); // the close follows
@@ -134,7 +143,8 @@ final class BridgeConnection implements Session.Attachment {
 
   /** The client has authenticated and may make calls from now on. */
   void admitted(Session session, Principal principal, long promisedIdleMs, int clientFrameBytes,
-      boolean wantsPickles) {
+      boolean wantsPickles, boolean confirmsAnswers) {
+    confirms = confirmsAnswers;
     if (wantsPickles) {
       pickles = principal == Principal.TRUSTED ? setup.pickles() : setup.usersPickles();
     }
@@ -154,6 +164,16 @@ final class BridgeConnection implements Session.Attachment {
   /** The longest frame that this client accepts, in bytes. Callable on any thread once the client is known. */
   int frameBytes() {
     return frameBytes;
+  }
+
+  /** Whether the client confirms answers. Callable on any thread once the client is known. */
+  boolean confirms() {
+    return confirms;
+  }
+
+  /** The answer, which the client will confirm, has been sent. */
+  void toConfirm(BridgeCall call) {
+    client.unread().sent(call);
   }
 
   /** How values travel; null if as JSON. Callable on any thread once the client is known. */
@@ -190,6 +210,10 @@ final class BridgeConnection implements Session.Attachment {
     if (!closed) {
       out.reply(replyAddress, body);
     }
+  }
+
+  boolean isStopping() {
+    return stopping;
   }
 
   /** @throws Unavailable when the host is stopping */
@@ -248,7 +272,7 @@ final class BridgeConnection implements Session.Attachment {
       return;
     }
     calls.answer(call);
-    if (stopping && calls.areOver()) {
+    if (stopping && calls.isEmpty()) {
       endBecauseOf(hostStops());
     }
     if (ending) {
@@ -300,6 +324,7 @@ final class BridgeConnection implements Session.Attachment {
 
   private void closeWhenDone() {
     if (ending && !answersLater && out.owed() == 0 && !calls.holdsAnswers() && !awaitsAnswers()) {
+      socket.shutdownHandler(null); // Vert.x calls it for every close, also for one of ours
       socket.close();
     }
   }
@@ -324,17 +349,25 @@ final class BridgeConnection implements Session.Attachment {
     out.err(null, null, reason);
   }
 
-  /** The host is stopping: running calls are answered, waiting calls fail, then the connection ends. */
+  /**
+   * The host is stopping: running calls are answered, then the connection ends. Waiting calls fail, unless the client
+   * can repeat them.
+   */
   void stop() {
     if (closed || stopping) {
       return;
     }
     stopping = true;
+    stoppingMs = setup.clock().nowMs();
     if (client != null) {
       client.stop();
     }
     calls.stop();
-    if (calls.areOver()) {
+    endIfStopped(stoppingMs);
+  }
+
+  private void endIfStopped(long nowMs) {
+    if (calls.isEmpty() || calls.areOver() && nowMs - stoppingMs >= LAST_ANSWERS_MS) {
       endBecauseOf(hostStops());
       flush();
     }
@@ -348,12 +381,22 @@ final class BridgeConnection implements Session.Attachment {
     if (out.progressed()) {
       lastProgressMs = nowMs;
     }
+    if (lastHeardMs == openedMs && !directed && nowMs - openedMs >= SILENT_MS) {
+      directed = true;
+      direct();
+    }
     if (client == null && nowMs - openedMs >= options.handshakeMs) {
       endBecauseOf(new Timeout("the client did not authenticate within " + options.handshakeMs + " ms"));
       flush();
     }
+    if (stopping) {
+      endIfStopped(nowMs);
+    }
     if (ending) {
       closeWhenDone();
+    }
+    if (client != null) {
+      client.unread().tell();
     }
     reader.sweep();
     goOn(); // what waited for the memory that others were owed may have missed its end
@@ -365,6 +408,16 @@ final class BridgeConnection implements Session.Attachment {
       cut();
     } else if (idleMs > 0 && !reader.isPaused() && nowMs - lastHeardMs >= idleMs) {
       endBecauseOf(new Timeout("the client sent nothing for " + idleMs + " ms; send a ping more often"));
+      flush();
+    }
+  }
+
+  /** Clients of this bridge speak first, those of multiprocessing wait. They show what they get if it is short. */
+  private void direct() {
+    Integer port = setup.host().ports().get("python");
+    if (port != null) {
+      out.relay(new JsonObject().put("type", "err").put("message", "this is the port of the bridge; programs that use "
+          + "multiprocessing.managers connect to port " + port));
       flush();
     }
   }

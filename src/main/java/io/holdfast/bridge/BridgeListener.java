@@ -39,6 +39,11 @@ final class BridgeListener implements Deployable {
     return server.listen();
   }
 
+  /** Reads the certificates again. Connections that are open keep theirs. */
+  Future<Boolean> renewTls(BridgeOptions options) {
+    return server.updateSSLOptions(options.net().getSslOptions(), true);
+  }
+
   private void connected(NetSocket socket) {
     BridgeConnection connection = new BridgeConnection(this, setup, loop, socket);
     HoldfastException full = setup.limiter().enter();

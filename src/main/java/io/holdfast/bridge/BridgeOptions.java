@@ -2,11 +2,13 @@ package io.holdfast.bridge;
 
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.bridge.PermittedOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -59,7 +61,7 @@ public final class BridgeOptions {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
     this.key = key.clone();
-    net = new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true).setTcpKeepAlive(true);
+    net = VanishedPeers.notice(new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true));
   }
 
   /** A copy of other options. */
@@ -161,6 +163,11 @@ public final class BridgeOptions {
     return this;
   }
 
+  /** As {@link #setHandshakeMs}. */
+  public BridgeOptions setHandshake(Duration most) {
+    return setHandshakeMs(most.toMillis());
+  }
+
   /**
    * Sets how many calls of one connection may be unanswered, including those that wait; default 4,096. With more, the
    * bridge reads nothing from the connection until one is answered.
@@ -188,10 +195,20 @@ public final class BridgeOptions {
     return this;
   }
 
+  /** As {@link #setStallMs}. */
+  public BridgeOptions setStall(Duration most) {
+    return setStallMs(most.toMillis());
+  }
+
   /** Sets how long a connection may send nothing before it is closed; default 0, for ever. */
   public BridgeOptions setIdleMs(long ms) {
     idleMs = atLeast(0, "limits.bridge.idleMs", ms);
     return this;
+  }
+
+  /** As {@link #setIdleMs}. */
+  public BridgeOptions setIdle(Duration most) {
+    return setIdleMs(most.toMillis());
   }
 
   /** Sets how many event-bus addresses a connection may register at, and how many objects it may watch: 1,000. */
@@ -216,5 +233,17 @@ public final class BridgeOptions {
   /** The options of the server, whose port is 0 for any free one. */
   NetServerOptions net() {
     return new NetServerOptions(net);
+  }
+
+  /** @deprecated Use the constructor. */
+  @Deprecated
+  public static BridgeOptions of(byte[] key) {
+    return new BridgeOptions(key);
+  }
+
+  /** @deprecated Use {@link #setAddress}. */
+  @Deprecated
+  public BridgeOptions withAddress(String host, int port) {
+    return new BridgeOptions(this).setAddress(host, port);
   }
 }

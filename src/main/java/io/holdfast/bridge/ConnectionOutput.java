@@ -23,7 +23,8 @@ final class ConnectionOutput {
   private static final byte[] MESSAGE_TO = Json.ascii("{\"type\":\"message\",\"address\":");
   private static final byte[] WITH_RESULT = Json.ascii(",\"headers\":{},\"body\":{\"result\":");
   private static final byte[] WITH_PICKLE = Json.ascii(",\"headers\":{},\"body\":{\"pickle\":\"");
-  private static final byte[] PICKLE_END = Json.ascii("\"},\"send\":true}");
+  private static final byte[] PICKLE_END = Json.ascii("\"");
+  private static final byte[] TO_CONFIRM = Json.ascii(",\"confirm\":true");
   private static final byte[] PUSH_END = Json.ascii(",\"send\":false}");
   private static final byte[] RESULT_END = Json.ascii("},\"send\":true}");
   private static final byte[] WITH_BODY = Json.ascii(",\"headers\":{},\"body\":");
@@ -89,7 +90,7 @@ final class ConnectionOutput {
         shared(call.result());
         out.raw(RESULT_END).end();
       } else {
-        result(out, call.replyAddress(), call.result(), connection.pickles());
+        result(out, call.replyAddress(), call.result(), connection.pickles(), call.isToConfirm());
       }
     } catch (FrameOutput.FrameTooLong e) {
       err(call.replyAddress(), call.address(), new TooLarge(call + " has run, but its answer is " + e.getMessage()
@@ -107,15 +108,18 @@ final class ConnectionOutput {
    * Writes the frame that answers a call.
    *
    * @param pickles how the client wants values; null for JSON
+   * @param toConfirm whether the client has to confirm the answer
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws MalformedValue when the result is nested too deep
    */
-  static void result(FrameOutput out, String replyAddress, Value result, PickledValues pickles) {
+  static void result(FrameOutput out, String replyAddress, Value result, PickledValues pickles, boolean toConfirm) {
+    out.begin().raw(MESSAGE_TO).text(replyAddress);
     if (pickles == null || PickledValues.isPlain(result)) {
-      out.begin().raw(MESSAGE_TO).text(replyAddress).raw(WITH_RESULT).value(result).raw(RESULT_END).end();
+      out.raw(WITH_RESULT).value(result);
     } else {
-      out.begin().raw(MESSAGE_TO).text(replyAddress).raw(WITH_PICKLE).raw(pickles.base64(result)).raw(PICKLE_END).end();
+      out.raw(WITH_PICKLE).raw(pickles.base64(result)).raw(PICKLE_END);
     }
+    (toConfirm ? out.raw(TO_CONFIRM) : out).raw(RESULT_END).end();
   }
 
   /** Writes facts, whose JSON many watchers share. */

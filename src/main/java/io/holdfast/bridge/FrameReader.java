@@ -38,7 +38,7 @@ final class FrameReader implements FrameDecoder.Sink {
   private boolean decoding;
   private boolean paused;
   private boolean resumeWaits;
-  private boolean heard = true;
+  private boolean heard;
 
   FrameReader(BridgeConnection connection, BridgeSetup setup, BridgeLoop loop, NetSocket socket) {
     this.connection = connection;

@@ -12,13 +12,17 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One connection's proof of the shared key or of a user's, server side. A challenge is good for one attempt. The HTTP
  * entrance has challenges of its own, and otherwise the same proof.
  */
+@ApiStatus.Internal
 public final class Handshake {
   private static final long DEFAULT_LEASE_MS = 10_000;
   /** Errors must fit. */
@@ -39,9 +43,11 @@ public final class Handshake {
    * @param idleMs the client promises to send something at least so often; 0 for no such promise
    * @param frameBytes the longest frame that the client takes
    * @param pickles whether values travel as pickles
+   * @param confirms whether the client confirms answers
    */
   public record Login(byte[] challenge, byte[] nonce, byte[] key, Optional<Users.UserClaim> claim, String name,
-      String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, Optional<Resume> resume) {
+      String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, boolean confirms,
+      Optional<Resume> resume) {
   }
 
   /** @param proof shows that the client has the session's secret */
@@ -96,7 +102,7 @@ public final class Handshake {
     }
     return new Login(given, nonce, key, claim, optionalText(body, "name"), optionalText(body, "language"),
         number(body, "lease", DEFAULT_LEASE_MS), number(body, "idle", 0), frameBytes(body), flag(body, "pickles"),
-        resume);
+        flag(body, "confirms"), resume);
   }
 
   private static int frameBytes(DictValue body) {
@@ -135,9 +141,16 @@ public final class Handshake {
 
   /** The answer to a good proof: the server's own, the session, and the limits that a client should know. */
   DictValue accept(Login request, Session session, boolean resumed, boolean inCluster, BridgeOptions options) {
-    return DictValue.of("proof", base64(AuthProof.server(request.key(), request.challenge(), request.nonce())),
+    DictValue answer = DictValue.of(
+        "proof", base64(AuthProof.server(request.key(), request.challenge(), request.nonce())),
         "session", session.id(), "secret", base64(session.secret()), "lease", session.leaseMs(), "resumed", resumed,
         "cluster", inCluster, "frame", options.frameBytes, "calls", options.callsInFlight);
+    if (!request.confirms()) {
+      return answer;
+    }
+    Map<Value, Value> more = new LinkedHashMap<>(answer.entries());
+    more.put(Value.of("confirms"), Value.of(true));
+    return new DictValue(more);
   }
 
   /** Whether the client has that session's secret. */

@@ -132,6 +132,9 @@ final class OpenCalls {
       return;
     }
     int size = out.result(call);
+    if (call.isToConfirm()) {
+      connection.toConfirm(call);
+    }
     expectedAnswer = Math.max(size, Math.max(expectedAnswer / 2, options.owedBytes / SMALL_ANSWERS));
   }
 
@@ -140,14 +143,14 @@ final class OpenCalls {
     return calls.isEmpty();
   }
 
-  /** Whether every call is answered, but for those that go on at another host. */
+  /** Whether every call is answered, but for those that go on. */
   boolean areOver() {
     return calls.stream().allMatch(this::goesOn);
   }
 
-  /** Whether the client repeats the call at another host of the cluster when this one has stopped. */
+  /** Whether the client repeats the call when this host has stopped: at another one, or here after the next start. */
   boolean goesOn(Call call) {
-    return stopping && call.caller().repeatable() && !setup.host().otherHosts().isEmpty();
+    return stopping && call.caller().repeatable() && setup.host().isSurvived();
   }
 
   /** Whether an answer waits for the client to take others. */
@@ -162,7 +165,7 @@ final class OpenCalls {
     return found.isPresent();
   }
 
-  /** The host is stopping: what waits fails, unless it goes on at another host. */
+  /** The host is stopping: what waits fails, unless it goes on. */
   void stop() {
     stopping = true;
     calls.stream().filter(call -> !goesOn(call)).toList().forEach(Call::cancel); // which may answer them at once

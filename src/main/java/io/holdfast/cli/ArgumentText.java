@@ -1,6 +1,8 @@
 package io.holdfast.cli;
 
 import io.holdfast.model.Arguments;
+import io.holdfast.value.BadJson;
+import io.holdfast.value.HandwrittenJson;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -15,14 +17,31 @@ import java.util.regex.Pattern;
 final class ArgumentText {
   private static final Pattern NAMED = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)", Pattern.DOTALL);
 
+  private static final Pattern BRACKETED = Pattern.compile("\\s*(\\{.*}|\\[.*])\\s*", Pattern.DOTALL);
+
   private ArgumentText() {
   }
 
-  static Value value(String text) {
+  /**
+   * @param source the option or argument, for errors
+   * @throws UsageException if the text is meant to be JSON, but is not: it must not become text silently
+   */
+  static Value value(String text, String source) {
     try {
       return ValueJson.fromText(text);
-    } catch (MalformedValue e) {
-      return Value.of(text);
+    } catch (MalformedValue notStrict) {
+      if (!BRACKETED.matcher(text).matches()) {
+        return Value.of(text);
+      }
+    }
+    try {
+      return ValueJson.fromText(HandwrittenJson.read(text).toString());
+    } catch (BadJson | MalformedValue e) {
+      if (text.indexOf('"') < 0) {
+        return Value.of(text);
+      }
+      throw UsageException.of(source, text, "it looks like JSON, but " + e.getMessage()
+          + ". To give it as text, write it as JSON text, in double quotes");
     }
   }
 
@@ -38,14 +57,14 @@ final class ArgumentText {
     for (String text : texts) {
       Matcher named = NAMED.matcher(text);
       if (named.matches()) {
-        if (byName.put(named.group(1), value(named.group(2))) != null) {
+        if (byName.put(named.group(1), value(named.group(2), "ARG")) != null) {
           throw UsageException.of("ARG", text, "give '" + named.group(1) + "' once");
         }
       } else if (!noOptions && text.startsWith("-") && !isNumber(text)) {
         throw UsageException.of("ARG", text, "write -- before the object's name if an argument begins with -; for "
             + "options see 'holdfast call --help'");
       } else {
-        positional.add(value(text));
+        positional.add(value(text, "ARG"));
       }
       if (!byName.isEmpty() && !positional.isEmpty()) {
         throw UsageException.of("ARG", text, "give all arguments by name or none; write text that contains = as "
@@ -56,6 +75,6 @@ final class ArgumentText {
   }
 
   private static boolean isNumber(String text) {
-    return text.matches("-[0-9].*") && !value(text).equals(Value.of(text));
+    return text.matches("-[0-9].*") && !value(text, "ARG").equals(Value.of(text));
   }
 }

@@ -2,6 +2,8 @@ package io.holdfast.cli;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -23,6 +25,7 @@ record AuthKey(byte[] bytes, String origin, boolean made) {
   static final String VARIABLE = "HOLDFAST_AUTHKEY";
   private static final int MAX_BYTES = 4096;
   private static final int MADE_BYTES = 32;
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** The key of a host. Generates one in the data directory if there is none. */
   static AuthKey ofHost(Terminal terminal, String file, String fileSource, Path data) {
@@ -92,28 +95,60 @@ record AuthKey(byte[] bytes, String origin, boolean made) {
     return new AuthKey(key, VARIABLE, false);
   }
 
-  /** The content of a file with a key, without the newline at its end. */
+  /** Checks the key that a host would have, without generating one. */
+  static void check(Terminal terminal, String file, String fileSource, Path data) {
+    Path made = data.resolve("authkey");
+    if (given(terminal, file, fileSource) == null && Files.exists(made)) {
+      read(made, "--data");
+    }
+  }
+
+  /**
+   * The content of a file with a key. A byte order mark and white space around the key do not belong to it: editors
+   * add them.
+   */
   static byte[] read(Path file, String source) {
     byte[] content;
     try (InputStream in = Files.newInputStream(file)) {
-      content = in.readNBytes(MAX_BYTES + 3);
+      content = in.readNBytes(MAX_BYTES * 2);
     } catch (IOException e) {
       throw new UsageException(source + ": cannot read the key file '" + file + "': " + reason(e)
           + "; give the file that holds the key");
     }
-    int length = content.length;
-    if (length > 0 && content[length - 1] == '\n') {
-      length--;
-      if (length > 0 && content[length - 1] == '\r') {
-        length--;
-      }
-    }
-    if (length == 0 || length > MAX_BYTES) {
-      throw new UsageException(source + ": the key file '" + file + "' "
-          + (length == 0 ? "is empty" : "has more than " + MAX_BYTES + " bytes") + "; a key has 1 to " + MAX_BYTES
+    byte[] key = trimmed(content);
+    String problem = key.length == 0 ? "is empty"
+        : key.length > MAX_BYTES ? "has more than " + MAX_BYTES + " bytes"
+        : isWide(content) ? "is saved as UTF-16, so clients would read another key; save it as UTF-8"
+        : null;
+    if (problem != null) {
+      throw new UsageException(source + ": the key file '" + file + "' " + problem + "; a key has 1 to " + MAX_BYTES
           + " bytes");
     }
+    return key;
+  }
+
+  /** Random bytes are a key, too. They may end like white space, so only one newline behind them is removed. */
+  private static byte[] trimmed(byte[] content) {
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+      String key = (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).strip();
+      if (key.chars().noneMatch(Character::isISOControl)) {
+        return key.getBytes(StandardCharsets.UTF_8);
+      }
+    } catch (CharacterCodingException noText) {
+      // random bytes
+    }
+    int length = content.length;
+    if (length > 0 && content[length - 1] == '\n') {
+      length -= length > 1 && content[length - 2] == '\r' ? 2 : 1;
+    }
     return Arrays.copyOf(content, length);
+  }
+
+  /** Whether it begins with the byte order mark of UTF-16, and then a character that every language has. */
+  private static boolean isWide(byte[] content) {
+    return content.length >= 4 && (content[0] == (byte) 0xFF && content[1] == (byte) 0xFE && content[3] == 0
+        || content[0] == (byte) 0xFE && content[1] == (byte) 0xFF && content[2] == 0);
   }
 
   /** Why a file could not be read or written, in few words. */

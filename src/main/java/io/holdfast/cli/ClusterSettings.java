@@ -1,8 +1,10 @@
 package io.holdfast.cli;
 
+import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.vertx.core.Vertx;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -14,14 +16,20 @@ final class ClusterSettings {
 
   private final Settings settings;
   private final Endpoint address;
+  private final boolean former; // see FormerCluster
+  private boolean begins; // such a cluster
   private final ClusterOptions options;
 
-  private ClusterSettings(Settings settings, Terminal terminal, Endpoint address) {
+  private ClusterSettings(Settings settings, Terminal terminal) {
     this.settings = settings;
-    this.address = address;
+    former = FormerCluster.isOne(settings, terminal);
+    byte[] secret = former ? FormerCluster.convert(settings, terminal) : null;
+    address = former ? new Endpoint(settings.formerClusterHost(), 0) // the file says the port
+        : Endpoint.connecting(settings.text(Setting.CLUSTER), settings.source(Setting.CLUSTER));
     String host = Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
     try {
-      options = new ClusterOptions(host, address.port(), secret(terminal)).setName(settings.text(Setting.CLUSTER_NAME));
+      options = new ClusterOptions(host, address.port(), secret == null ? secret(terminal) : secret)
+          .setName(settings.text(Setting.CLUSTER_NAME));
     } catch (IllegalArgumentException tooShort) {
       throw UsageException.unusable(settings.source(Setting.CLUSTER_SECRET), settings.text(Setting.CLUSTER_SECRET),
           tooShort.getMessage() + "; make one with: head -c 32 /dev/urandom | base64");
@@ -37,10 +45,8 @@ final class ClusterSettings {
 
   /** Empty for a host without a cluster. @throws UsageException naming the setting that is wrong or missing */
   static Optional<ClusterSettings> of(Settings settings, Terminal terminal) {
-    String address = settings.text(Setting.CLUSTER);
-    if (address != null) {
-      return Optional.of(new ClusterSettings(settings, terminal,
-          Endpoint.connecting(address, settings.source(Setting.CLUSTER))));
+    if (settings.text(Setting.CLUSTER) != null) {
+      return Optional.of(new ClusterSettings(settings, terminal));
     }
     for (Setting other : List.of(Setting.CLUSTER_JOIN, Setting.CLUSTER_EXPECT, Setting.CLUSTER_SECRET,
         Setting.CLUSTER_CONFIG)) {
@@ -62,6 +68,9 @@ final class ClusterSettings {
 
   /** Has hosts refuse each other if they would not accept the same clients. */
   void check(AuthKey key, Optional<String> usersFile) {
+    if (former) { // then each host could have a key of its own
+      return;
+    }
     options.addCheck("authkey", HexFormat.of().formatHex(key.bytes()));
     options.addCheck("users setting", usersFile.isPresent() ? "a file" : "none"); // its content may change at any time
   }
@@ -86,8 +95,16 @@ final class ClusterSettings {
     return options;
   }
 
+  /** Says which other hosts are there, before this one takes part. */
+  void hasJoined(Vertx vertx) {
+    begins = Cluster.isOldest(vertx);
+  }
+
   /** How many hosts begin a new cluster; 0 if this host waits for an existing one. */
   int expected() {
+    if (former) {
+      return begins ? 1 : 0;
+    }
     int given = settings.count(Setting.CLUSTER_EXPECT);
     boolean joins = settings.text(Setting.CLUSTER_CONFIG) != null
         || settings.texts(Setting.CLUSTER_JOIN).stream().anyMatch(seed -> !seed.equals(address.toString()));

@@ -32,7 +32,7 @@ record Declaration(String name, String kind, DictValue options, String text, Str
     if (equals < 1) {
       throw UsageException.of(source, text, form);
     }
-    return parse(text.substring(0, equals), text.substring(equals + 1), text, form, source);
+    return parse(text.substring(0, equals).strip(), text.substring(equals + 1), text, form, source);
   }
 
   /**
@@ -46,7 +46,8 @@ record Declaration(String name, String kind, DictValue options, String text, Str
 
   private static Declaration parse(String name, String kindAndOptions, String text, String form, String source) {
     List<String> parts = split(kindAndOptions);
-    if (parts.get(0).isEmpty()) {
+    String kind = parts.get(0).strip();
+    if (kind.isEmpty() || name.isEmpty()) {
       throw UsageException.of(source, text, form);
     }
     Map<Value, Value> options = new LinkedHashMap<>();
@@ -55,12 +56,12 @@ record Declaration(String name, String kind, DictValue options, String text, Str
       if (sign < 1) {
         throw UsageException.of(source, text, form + "; '" + option + "' is not an option=value");
       }
-      Value value = ArgumentText.value(option.substring(sign + 1));
-      if (options.put(new StringValue(option.substring(0, sign)), value) != null) {
-        throw UsageException.of(source, text, "give the option " + option.substring(0, sign) + " once");
+      String key = option.substring(0, sign).strip();
+      if (options.put(new StringValue(key), ArgumentText.value(option.substring(sign + 1).strip(), source)) != null) {
+        throw UsageException.of(source, text, "give the option " + key + " once");
       }
     }
-    return new Declaration(name, parts.get(0), new DictValue(options), text, source);
+    return new Declaration(name, kind, new DictValue(options), text, source);
   }
 
   /** Whether it declares one object, to be made at the start. */

@@ -5,16 +5,19 @@ import io.vertx.core.Future;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command line: runs a command and reports a failure as one line and an exit code. */
+@ApiStatus.Internal
 @Command(name = "holdfast", versionProvider = VersionText.class, mixinStandardHelpOptions = true, sortOptions = false,
     description = "Share queues, dicts, locks and objects of your own classes between processes, in any language.",
     subcommands = {ServeCommand.class, CallCommand.class, LsCommand.class, WatchCommand.class, TopCommand.class,
-        WhoCommand.class, ClientsCommand.class, EndCommand.class, StatsCommand.class, WorkerCommand.class,
-        ClusterCommand.class, UsersCommand.class, JournalCommand.class, DemoCommand.class, CompletionCommand.class},
+        WhoCommand.class, ClientsCommand.class, EndCommand.class, StatsCommand.class, ReloadCommand.class,
+        WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class, DemoCommand.class,
+        CompletionCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -83,9 +86,12 @@ public final class HoldfastCommand {
   }
 
   private static int failed(Terminal terminal, Throwable failure) {
-    if (failure instanceof UsageException || failure instanceof NoConnection) {
+    if (failure instanceof UsageException usage) {
+      usage.lines().forEach(line -> terminal.say(oneLine(line)));
+      return ExitCode.USAGE;
+    } else if (failure instanceof NoConnection) {
       terminal.say(oneLine(failure.getMessage()));
-      return failure instanceof UsageException ? ExitCode.USAGE : ExitCode.NO_CONNECTION;
+      return ExitCode.NO_CONNECTION;
     }
     if (failure instanceof HoldfastException refused) {
       terminal.say(oneLine(refused.toString()));

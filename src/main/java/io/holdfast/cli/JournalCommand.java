@@ -13,6 +13,7 @@ import io.holdfast.journal.JournalCut;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.JournalInspection;
 import io.holdfast.journal.StoppedJournal;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
@@ -63,6 +64,12 @@ final class JournalCommand implements CliCommand {
         description = "The data directory of the host (default ./data).")
     String data;
 
+    @Option(names = "--shard", hidden = true, description = "The log. Version 0.1 could have several.")
+    private int shard;
+
+    @Option(names = "--shards", hidden = true, description = "The number of logs of version 0.1. It is ignored.")
+    private int shards;
+
     @Override
     public Future<Integer> run(Terminal terminal) {
       try {
@@ -90,6 +97,9 @@ final class JournalCommand implements CliCommand {
     abstract int work(Terminal terminal) throws IOException;
 
     final Path directory(Terminal terminal) {
+      if (shard != 0) { // to cut the only log at an index of another would lose data
+        throw UsageException.of("--shard", shard, "a journal has one log now; leave the option out");
+      }
       return data(terminal).resolve("journal");
     }
 
@@ -207,12 +217,12 @@ final class JournalCommand implements CliCommand {
     int work(Terminal terminal) throws IOException {
       Map<String, FactCodec> types = new HashMap<>();
       for (ObjectType type : types(terminal)) {
-        if (type.canLast()) {
+        if (type.isReplicated()) {
           types.put(type.name(), type.facts());
         }
       }
       try (StoppedJournal journal = open(terminal)) {
-        JournalCheck.Summary found = new JournalCheck(journal, types,
+        JournalCheck.Summary found = new JournalCheck(journal, types, HostNotes::isStandIn,
             problem -> terminal.out().println(HoldfastCommand.oneLine(problem)),
             progress(terminal, journal.bytes())).run();
         found.unknownTypes().forEach(type -> terminal.say("note: type '" + type + "' was checked against the recorded "

@@ -42,7 +42,7 @@ final class PrivateFiles {
   static void deleteAll(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) { // the contents of a directory before it
-        Files.delete(file);
+        Files.deleteIfExists(file); // a host that stops takes its lock away itself
       }
     }
   }

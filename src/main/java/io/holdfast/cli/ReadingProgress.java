@@ -1,5 +1,7 @@
 package io.holdfast.cli;
 
+import io.holdfast.journal.ReplayProgress;
+import io.holdfast.overview.Ages;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -30,8 +32,13 @@ final class ReadingProgress implements LongConsumer {
     long now = clockMs.getAsLong();
     if (now >= nextMs) {
       nextMs = now + TELL_EVERY_MS;
-      terminal.say("read " + (read >> 20) + " of " + (total >> 20) + " MB, about "
-          + Math.max(0, (total - read) * (now - beganMs) / Math.max(1, read) / 1000) + " s left");
+      terminal.say("read " + (read >> 20) + " of " + (total >> 20) + " MB"
+          + left(ReplayProgress.secondsLeft(read, total, now - beganMs)));
     }
+  }
+
+  /** An estimate as the end of a sentence; nothing if there is none. */
+  static String left(long seconds) {
+    return seconds < 0 ? "" : ", about " + Ages.text(seconds * 1000) + " left";
   }
 }

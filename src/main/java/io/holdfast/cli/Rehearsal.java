@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +21,7 @@ final class Rehearsal {
   private Rehearsal() {
   }
 
-  /** Takes an existing directory, for the data of the host. */
+  /** Takes an existing directory, for the data of the host, and perhaps more arguments of {@code serve}. */
   public static void main(String[] arguments) {
     Path directory = Path.of(arguments[0]).toAbsolutePath();
     ByteArrayOutputStream printed = new ByteArrayOutputStream() {
@@ -33,8 +34,10 @@ final class Rehearsal {
         }
       }
     };
-    run(new PrintStream(printed, true, StandardCharsets.UTF_8), directory, List.of("serve", "--data", "data",
-        "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http", "127.0.0.1:0"));
+    List<String> serve = new ArrayList<>(List.of("serve", "--data", "data", "--bridge", "127.0.0.1:0", "--python",
+        "127.0.0.1:0", "--http", "127.0.0.1:0"));
+    serve.addAll(List.of(arguments).subList(1, arguments.length));
+    run(new PrintStream(printed, true, StandardCharsets.UTF_8), directory, serve);
   }
 
   private static void call(Path directory, String bridge) {

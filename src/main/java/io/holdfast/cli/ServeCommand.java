@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 @Command(name = "serve", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Host shared objects until SIGTERM or Ctrl-C.",
-      "Prints one line when it accepts clients: READY {\"node\":…,\"bridge\":…,\"python\":…,\"http\":…,\"data\":…}."
+      "Prints one line when it accepts clients:",
+      "READY {\"node\":…,\"bridge\":…,\"python\":…,\"http\":…,\"data\":…,\"version\":…}."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
     })
 final class ServeCommand implements CliCommand {
   @Option(names = "--config", paramLabel = "FILE",
-      description = "Read settings from this JSON file. conf/holdfast.json shows all of them.")
+      description = "Read settings from this JSON file. docs/settings.md lists all of them.")
   private String config;
 
   @Option(names = "--bridge", paramLabel = "HOST:PORT",
@@ -84,7 +85,7 @@ final class ServeCommand implements CliCommand {
       description = "Jars and directories with the classes of --deploy.")
   private List<String> classpath;
 
-  @Option(names = "--cluster", paramLabel = "HOST:PORT",
+  @Option(names = "--cluster", paramLabel = "HOST:PORT", arity = "0..1", fallbackValue = "cluster.xml",
       description = "Be a host of a cluster, at this address. Needs --cluster-secret-file. docs/cluster.md shows how.")
   private String cluster;
 
@@ -107,6 +108,12 @@ final class ServeCommand implements CliCommand {
       description = "Find other hosts as this Hazelcast configuration says, for example on Kubernetes.")
   private String clusterConfig;
 
+  @Option(names = "--cluster-host", hidden = true, description = "Version 0.1 had it for --cluster FILE.")
+  private String clusterHost;
+
+  @Option(names = "--check", description = "Read all settings and files, print every error, and start nothing.")
+  private boolean check;
+
   @Option(names = "--end-with-input", hidden = true,
       description = "End at once when standard input does: for a host that belongs to the program that started it.")
   private boolean endWithInput;
@@ -119,8 +126,15 @@ final class ServeCommand implements CliCommand {
       reader.start();
     }
     Settings settings = settings(terminal);
+    if (check) {
+      ServeInput.read(settings, terminal);
+      settings.warnings().forEach(terminal::say);
+      terminal.out().println("the configuration is good");
+      return Future.succeededFuture(ExitCode.OK);
+    }
     boolean shared = settings.text(Setting.CLUSTER) != null;
-    return Server.run(settings, fresh.stream().map(name -> pattern(name, shared)).toList(), terminal);
+    return Server.run(settings, () -> settings(terminal),
+        fresh.stream().map(name -> pattern(name, shared)).toList(), terminal);
   }
 
   private static NamePattern pattern(String name, boolean shared) {
@@ -158,6 +172,9 @@ final class ServeCommand implements CliCommand {
     settings.override(Setting.DEPLOY, deploy, "--deploy");
     settings.override(Setting.CLASSPATH, classpath, "--classpath");
     settings.override(Setting.CLUSTER, cluster, "--cluster");
+    if (clusterHost != null) {
+      settings.formerClusterHost(clusterHost);
+    }
     settings.override(Setting.CLUSTER_JOIN, join, "--join");
     settings.override(Setting.CLUSTER_EXPECT, expect, "--expect");
     settings.override(Setting.CLUSTER_NAME, clusterName, "--cluster-name");

@@ -14,11 +14,11 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.journal.BadJournal;
-import io.holdfast.journal.GroupJournal;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.journal.RaftJournal;
 import io.holdfast.journal.ReplayProgress;
 import io.holdfast.object.HandoffBatch;
 import io.holdfast.object.ObjectLimits;
@@ -27,7 +27,6 @@ import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
-import io.holdfast.types.BuiltInTypes;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.netty.channel.unix.Errors;
@@ -36,20 +35,16 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.tracing.TracingOptions;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -69,20 +64,22 @@ final class Server {
   /** Somebody who changes a permission waits for it; looking at a file once a second costs nothing. */
   private static final long USERS_CHECK_MS = 1_000;
 
-  private final Settings settings;
+  private volatile Settings settings;
   private final List<NamePattern> fresh;
   private final Terminal terminal;
-  /** With the types of those that are deployed. */
-  private final Map<Declaration, Optional<ObjectType>> declared = new LinkedHashMap<>();
+  private final List<ObjectType> types;
+  private volatile Map<Declaration, Optional<ObjectType>> declared;
   private final Path data;
   private final AuthKey key;
-  private final List<Template> templates = new ArrayList<>();
+  private final List<Template> templates;
   private final Optional<Endpoint> bridgeAt;
   private final Optional<Endpoint> pythonAt;
   private final Optional<Endpoint> httpAt;
   private final Optional<ClusterSettings> cluster;
   private final Optional<UsersReload> users;
   private final Journal journal;
+  private final LogLevels logLevels = new LogLevels();
+  private final Promise<SettingsReload> reload = Promise.promise(); // when the host has started
   private Vertx vertx;
   private Host host;
   private Bridge bridge;
@@ -97,42 +94,18 @@ final class Server {
     bridgeAt = settings.listening(Setting.BRIDGE);
     pythonAt = settings.listening(Setting.PYTHON);
     httpAt = settings.listening(Setting.HTTP);
-    requirePem(Setting.TLS_CERTIFICATE, "TLS needs both files", Setting.TLS_KEY);
-    requirePem(Setting.TLS_KEY, "TLS needs both files", Setting.TLS_CERTIFICATE);
-    requirePem(Setting.TLS_CLIENT_CA, "client certificates need TLS", Setting.TLS_CERTIFICATE, Setting.TLS_KEY);
-    cluster = ClusterSettings.of(settings, terminal);
-    DeployedClasses classes = new DeployedClasses(settings.texts(Setting.CLASSPATH), settings.source(Setting.CLASSPATH),
-        terminal);
-    for (String text : settings.texts(Setting.DEPLOY)) {
-      Declaration declaration = Declaration.parse(text, "CLASS", settings.source(Setting.DEPLOY));
-      ObjectType type = classes.type(declaration);
-      declared.put(declaration, Optional.of(type));
-      templates.add(declaration.template(type.name()));
-    }
-    for (String text : settings.texts(Setting.DECLARE)) {
-      Declaration declaration = Declaration.parse(text, "TYPE", settings.source(Setting.DECLARE));
-      declared.put(declaration, Optional.empty());
-      templates.add(declaration.template(declaration.kind()));
-    }
-    requireTypesOfTemplates();
+    ServeInput input = ServeInput.read(settings, terminal);
+    settings.warnings().forEach(terminal::say);
+    logLevels.apply(settings.texts(Setting.LOG_LEVELS));
+    types = input.types();
+    declared = input.declared();
+    templates = input.templates();
+    cluster = input.cluster();
+    users = input.users();
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
-    users = Optional.ofNullable(settings.text(Setting.ACCESS_USERS)).map(this::openUsers);
     cluster.ifPresent(joined -> joined.check(key, Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
-    httpAt.ifPresent(this::requireSafeHttp);
     journal = settings.flag(Setting.IN_MEMORY) ? new MemoryJournal() : openJournal();
-  }
-
-  /** Others could read what is sent over plain HTTP beyond this machine, also the cookie of whoever signs in. */
-  private void requireSafeHttp(Endpoint at) {
-    try {
-      httpOptions(at).refusal().ifPresent(why -> {
-        throw UsageException.unusable(settings.source(Setting.HTTP), at, why + "; give " + Setting.TLS_CERTIFICATE.key()
-            + " and " + Setting.TLS_KEY.key() + ", or " + Setting.HTTP_PROXY.key() + ", or listen at 127.0.0.1");
-      });
-    } catch (UnknownHostException e) {
-      throw notListening(Setting.HTTP, at, e);
-    }
   }
 
   private Journal openJournal() {
@@ -140,8 +113,8 @@ final class Server {
     JournalOptions options = new JournalOptions(directory)
         .setSnapshotBytes(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES));
     try {
-      RaftJournal.Surroundings surroundings = RaftJournal.Surroundings.of(directory, Server::inOneBurst, this::tell);
-      return cluster.isEmpty() ? RaftJournal.open(options, surroundings) : GroupJournal.open(options, surroundings,
+      DiskJournal.Surroundings surroundings = DiskJournal.Surroundings.of(directory, Server::inOneBurst, this::tell);
+      return cluster.isEmpty() ? DiskJournal.open(options, surroundings) : ClusterJournal.open(options, surroundings,
           cluster.get().options().getHost(), cluster.get().options().getIdentity());
     } catch (BadJournal bad) {
       throw new UsageException(settings.source(Setting.DATA) + ": " + bad.getMessage());
@@ -160,24 +133,18 @@ final class Server {
   private void tell(ReplayProgress progress) {
     if (progress.elapsedMs() >= TELL_AFTER_MS && progress.objects() > 0) {
       terminal.say("reading the journal: " + progress.objects() + " objects, " + progress.facts() + " facts"
-          + (progress.secondsLeft() < 0 ? "" : ", about " + progress.secondsLeft() + " s left"));
-    }
-  }
-
-  private UsersReload openUsers(String file) {
-    try {
-      return new UsersReload(terminal.resolve(file), file);
-    } catch (BadUsersFile bad) {
-      throw new UsageException(settings.source(Setting.ACCESS_USERS) + ": " + bad.getMessage());
+          + ReadingProgress.left(progress.secondsLeft()));
     }
   }
 
   /**
    * Serves until SIGTERM or Ctrl-C.
    *
+   * @param again reads the settings once more, on SIGHUP and {@code holdfast reload}
    * @param fresh the objects to remove first
    */
-  static Future<Integer> run(Settings settings, List<NamePattern> fresh, Terminal terminal) {
+  static Future<Integer> run(Settings settings, Supplier<Settings> again, List<NamePattern> fresh,
+      Terminal terminal) {
     Server server = new Server(settings, fresh, terminal);
     Promise<Void> stopRequested = Promise.promise();
     StopSignal.on(stopRequested::tryComplete);
@@ -185,38 +152,13 @@ final class Server {
       if (started.failed()) {
         return server.stop().transform(stopped -> Future.failedFuture(started.cause()));
       }
+      server.reload.complete(new SettingsReload(settings, again, terminal, server.vertx, server::use));
+      StopSignal.onHangUp(server.reload.future().result()::run);
       server.announce();
       return stopRequested.future().compose(requested -> server.stop())
           .onFailure(problem -> LoggerFactory.getLogger(Server.class).warn("the stop was not clean", problem))
           .otherwiseEmpty();
     }).map(ExitCode.OK);
-  }
-
-  /** The type of one object is checked when that is made: another host of the cluster may have both. */
-  private void requireTypesOfTemplates() {
-    Set<String> known = types().stream().map(ObjectType::name).collect(Collectors.toCollection(TreeSet::new));
-    declared.forEach((declaration, deployed) -> {
-      if (!declaration.isOneObject() && deployed.isEmpty() && !known.contains(declaration.kind())) {
-        throw declaration.refused("no type is called '" + declaration.kind() + "'; there are "
-            + String.join(", ", known));
-      }
-    });
-  }
-
-  /** Requires that the file, if one is given, can be read, and that the other settings are given, too. */
-  private void requirePem(Setting setting, String why, Setting... others) {
-    String file = settings.text(setting);
-    if (file == null) {
-      return;
-    }
-    if (Stream.of(others).anyMatch(other -> settings.text(other) == null)) {
-      throw UsageException.unusable(settings.source(setting), file, why + "; give "
-          + Stream.of(others).map(Setting::key).collect(Collectors.joining(" and ")) + " as well");
-    }
-    if (!Files.isReadable(terminal.resolve(file))) {
-      throw UsageException.unusable(settings.source(setting), file,
-          "no such file, or it cannot be read; give a PEM file");
-    }
   }
 
   // ---------------------------------------------------------------- start
@@ -225,6 +167,7 @@ final class Server {
     return openVertx()
         .compose(opened -> {
           vertx = opened;
+          cluster.ifPresent(joined -> joined.hasJoined(vertx));
           Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
               failure instanceof BadJournal
                   ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));
@@ -235,10 +178,11 @@ final class Server {
           host = started;
           return removeOld();
         })
-        .compose(removed -> makeObjects())
+        .compose(removed -> makeObjects(declared))
         .compose(made -> bridgeAt.isEmpty() ? Future.succeededFuture() : openBridge(bridgeAt.get()))
         .compose(opened -> pythonAt.isEmpty() ? Future.succeededFuture() : openPython(pythonAt.get()))
-        .compose(opened -> makePool())
+        .compose(opened -> requireEntrance())
+        .compose(reachable -> makePool())
         .onSuccess(made -> users.ifPresent(file -> file.start(vertx, USERS_CHECK_MS)))
         .onSuccess(made -> {
           if (cluster.isPresent()) {
@@ -247,9 +191,9 @@ final class Server {
         });
   }
 
-  /** What lived in the memory of a host of the cluster was lost with it, such as the pool of the workers. */
+  /** What lived in the memory of a host of the cluster was lost with it. */
   private void makeAgain() {
-    makeObjects().compose(made -> makePool()).onFailure(failure -> LoggerFactory.getLogger(Server.class)
+    makeObjects(declared).compose(made -> makePool()).onFailure(failure -> LoggerFactory.getLogger(Server.class)
         .warn("could not make the declared objects again: {}", failure.getMessage()));
   }
 
@@ -268,12 +212,16 @@ final class Server {
     int loops = settings.count(Setting.EVENT_LOOPS);
     VertxOptions options = new VertxOptions().setEventLoopPoolSize(loops > 0 ? loops
         : Math.max(FEWEST_LOOPS, Runtime.getRuntime().availableProcessors())).setPreferNativeTransport(true);
-    if (cluster.isEmpty()) {
+    if (Server.class.getResource("/io/vertx/tracing/opentelemetry/OpenTelemetryTracingFactory.class") != null) {
+      options.setTracingOptions(new TracingOptions()); // without a tracer, Vert.x would warn
+    }
+    if (cluster.isEmpty()) { // the loops of a cluster wait for its network, which takes longer than they would spin
       return Future.succeededFuture(Vertx.builder().with(options)
           .withTransport(new SpinningTransport(SPIN_NANOS, journal::isWriting)).build());
     }
     return Cluster.join(cluster.get().options(), options).recover(failure -> Future.failedFuture(
-        failure instanceof IllegalArgumentException // the file of Hazelcast
+        failure instanceof HoldfastException.Denied ? failure // by a cluster with another secret, name or key
+            : failure instanceof IllegalArgumentException // the file of Hazelcast
             ? new UsageException(settings.source(Setting.CLUSTER_CONFIG) + ": " + failure.getMessage())
             : UsageException.unusable(settings.source(Setting.CLUSTER), settings.text(Setting.CLUSTER),
             "cannot join the cluster (" + failure.getMessage()
@@ -283,24 +231,13 @@ final class Server {
   private HostOptions hostOptions() {
     ObjectLimits limits = new ObjectLimits().setParkedCalls(settings.count(Setting.PARKED_CALLS))
         .setQueuedCalls(settings.count(Setting.QUEUED_CALLS));
-    return new HostOptions().setTypes(types()).setJournal(journal).setLimits(limits)
+    return new HostOptions().setTypes(types).setJournal(journal).setLimits(limits).setQuotas(settings.quotas())
+        .setReload(() -> reload.future().compose(SettingsReload::run))
         .setMaxObjects(settings.count(Setting.OBJECTS)).setMaxSessions(settings.count(Setting.SESSIONS))
         .setLongestLeaseMs(settings.whole(Setting.LONGEST_LEASE))
         .setAnonymousIdleMs(settings.whole(Setting.ANONYMOUS_IDLE))
         .setStuck(new Thresholds(settings.whole(Setting.STUCK_DEADLOCK), settings.whole(Setting.STUCK_SILENT)))
         .setExpectedVoters(cluster.map(ClusterSettings::expected).orElse(0));
-  }
-
-  /**
-   * The types of the host, known before the start because the journal checks its content against them. If two deployed
-   * classes have the same type name, the second is refused later, when its object is made.
-   */
-  private List<ObjectType> types() {
-    List<ObjectType> types = new ArrayList<>(BuiltInTypes.all());
-    Set<String> names = new HashSet<>();
-    types.forEach(type -> names.add(type.name()));
-    declared.values().stream().flatMap(Optional::stream).filter(type -> names.add(type.name())).forEach(types::add);
-    return types;
   }
 
   private Future<Void> removeOld() {
@@ -313,10 +250,10 @@ final class Server {
   }
 
   /** Makes them one after another, so that an error names the first that fails. */
-  private Future<Void> makeObjects() {
+  private Future<Void> makeObjects(Map<Declaration, Optional<ObjectType>> objects) {
     Future<Void> made = Future.succeededFuture();
-    for (Declaration declaration : declared.keySet()) {
-      made = made.compose(before -> make(declaration));
+    for (Map.Entry<Declaration, Optional<ObjectType>> one : objects.entrySet()) {
+      made = made.compose(before -> make(one.getKey(), one.getValue()));
     }
     return made;
   }
@@ -332,8 +269,7 @@ final class Server {
         failure instanceof HoldfastException.WrongType ? Future.succeededFuture() : Future.failedFuture(failure));
   }
 
-  private Future<Void> make(Declaration declaration) {
-    Optional<ObjectType> deployed = declared.get(declaration);
+  private Future<Void> make(Declaration declaration, Optional<ObjectType> deployed) {
     try {
       deployed.ifPresent(host::register);
     } catch (IllegalArgumentException e) {
@@ -356,7 +292,7 @@ final class Server {
         : HttpEntrance.start(starting.get(), httpOptions(httpAt.get())).<Void>map(opened -> {
           http = opened;
           return null;
-        }).recover(failure -> Future.failedFuture(problem(Setting.HTTP, httpAt.get(), failure)));
+        }).recover(failure -> leftOut(Setting.HTTP, httpAt.get(), failure));
   }
 
   private HttpOptions httpOptions(Endpoint at) {
@@ -387,7 +323,7 @@ final class Server {
     return Bridge.start(host, bridgeOptions(at)).<Void>map(opened -> {
       bridge = opened;
       return null;
-    }).recover(failure -> Future.failedFuture(problem(Setting.BRIDGE, at, failure)));
+    }).recover(failure -> leftOut(Setting.BRIDGE, at, failure));
   }
 
   private Future<Void> openPython(Endpoint at) {
@@ -398,8 +334,26 @@ final class Server {
     return PythonEntrance.start(host, options).<Void>map(opened -> {
       python = opened;
       return null;
-    }).recover(failure -> Future.failedFuture(cannotListen(failure) ? notListening(Setting.PYTHON, at, failure)
-        : failure));
+    }).recover(failure -> leftOut(Setting.PYTHON, at, failure));
+  }
+
+  /** The host starts without an entrance that nobody asked for, for example because another host has its address. */
+  private Future<Void> leftOut(Setting setting, Endpoint at, Throwable failure) {
+    if (settings.isGiven(setting) || !cannotListen(failure)) {
+      return Future.failedFuture(problem(setting, at, failure));
+    }
+    terminal.say("there is no entrance at " + at + ", the default of " + setting.key() + ": " + reason(failure)
+        + "; " + (setting == Setting.HTTP ? "--http" : "--" + setting.key()) + " HOST:PORT gives it another address");
+    return Future.succeededFuture();
+  }
+
+  /** A host of a cluster is of use to the others. Nobody can use one that is alone and has lost every entrance. */
+  private Future<Void> requireEntrance() {
+    boolean isWanted = Stream.of(bridgeAt, pythonAt, httpAt).anyMatch(Optional::isPresent);
+    return cluster.isPresent() || !isWanted || bridge != null || python != null || http != null
+        ? Future.succeededFuture()
+        : Future.failedFuture(new UsageException("nobody could reach this host, because all its default addresses are "
+            + "in use; does another host run? give this one --bridge HOST:PORT"));
   }
 
   /** Java and the native transport report it differently. */
@@ -409,16 +363,19 @@ final class Server {
   }
 
   private UsageException notListening(Setting setting, Endpoint at, Throwable failure) {
-    String reason = failure instanceof UnknownHostException ? "this host name has no address"
-        : failure.getMessage().replaceFirst("^.* failed with error\\(-?\\d+\\): ", "").toLowerCase(Locale.ROOT);
-    return UsageException.unusable(settings.source(setting), at, reason
+    return UsageException.unusable(settings.source(setting), at, reason(failure)
         + "; give an address of this machine and a free port, or port 0 for any free port");
+  }
+
+  private static String reason(Throwable failure) {
+    return failure instanceof UnknownHostException ? "this host name has no address"
+        : failure.getMessage().replaceFirst("^.* failed with error\\(-?\\d+\\): ", "").toLowerCase(Locale.ROOT);
   }
 
   private Throwable problem(Setting setting, Endpoint at, Throwable failure) {
     if (cannotListen(failure)) {
       return notListening(setting, at, failure);
-    } else if (settings.text(Setting.TLS_KEY) != null) {
+    } else if (setting != Setting.PYTHON && settings.text(Setting.TLS_KEY) != null) {
       return UsageException.unusable(settings.source(Setting.TLS_CERTIFICATE), settings.text(Setting.TLS_CERTIFICATE),
           "TLS cannot start with this file, " + Setting.TLS_KEY.key() + (settings.text(Setting.TLS_CLIENT_CA) == null
           ? "" : " and " + Setting.TLS_CLIENT_CA.key()) + " (" + failure.getMessage()
@@ -454,9 +411,10 @@ final class Server {
     terminal.say(journal.durable() ? "named objects are kept in " + data.resolve("journal")
         : "objects are in memory only and are lost when this host stops");
     JsonObject ready = new JsonObject().put("node", host.nodeId())
-        .put("bridge", bridgeAt.map(at -> at.withPort(bridge.port()).toString()).orElse(null))
-        .put("python", pythonAt.map(at -> at.withPort(python.port()).toString()).orElse(null))
-        .put("http", httpAt.map(at -> at.withPort(http.port()).toString()).orElse(null)).put("data", data.toString());
+        .put("bridge", bridge == null ? null : bridgeAt.get().withPort(bridge.port()).toString())
+        .put("python", python == null ? null : pythonAt.get().withPort(python.port()).toString())
+        .put("http", http == null ? null : httpAt.get().withPort(http.port()).toString()).put("data", data.toString())
+        .put("version", VersionText.version());
     cluster.ifPresent(joined -> ready.put("cluster", new JsonObject()
         .put("members", host.clusterSize().get("members")).put("voters", host.clusterSize().get("voters"))));
     terminal.out().println("READY " + ready.encode());
@@ -469,6 +427,43 @@ final class Server {
   private String page() {
     return settings.text(Setting.HTTP_PROXY) != null ? settings.text(Setting.HTTP_PROXY)
         : (settings.text(Setting.TLS_KEY) == null ? "http://" : "https://") + httpAt.get().withPort(http.port());
+  }
+
+  // ---------------------------------------------------------------- new settings
+
+  /** Applies what {@link SettingsReload#AT_ONCE} lists. If that fails, the limits are as before. */
+  private Future<Void> use(Settings now, ServeInput input) {
+    Settings before = settings;
+    settings = now;
+    Map<Declaration, Optional<ObjectType>> all = new LinkedHashMap<>(declared);
+    input.declared().forEach((declaration, deployed) -> {
+      if (deployed.isEmpty()) {
+        all.putIfAbsent(declaration, deployed);
+      }
+    });
+    return vertx.executeBlocking(this::useLimits, false) // new objects may need a higher one
+        .compose(limited -> makeObjects(all)).onSuccess(made -> declared = all)
+        .compose(made -> bridge == null ? Future.succeededFuture() : bridge.renewTls(bridgeOptions(bridgeAt.get())))
+        .compose(renewed -> http == null ? Future.succeededFuture() : http.renewTls(httpOptions(httpAt.get())))
+        .recover(failure -> {
+          settings = before;
+          return vertx.executeBlocking(this::useLimits, false).transform(undone -> Future.failedFuture(failure));
+        });
+  }
+
+  private Void useLimits() {
+    logLevels.apply(settings.texts(Setting.LOG_LEVELS));
+    host.setLimits(hostOptions());
+    if (bridge != null) {
+      bridge.setConnections(settings.count(Setting.CONNECTIONS));
+    }
+    if (python != null) {
+      python.setConnections(settings.count(Setting.PYTHON_CONNECTIONS));
+    }
+    if (http != null) {
+      http.setConnections(settings.count(Setting.HTTP_CONNECTIONS));
+    }
+    return null;
   }
 
   // ---------------------------------------------------------------- stop

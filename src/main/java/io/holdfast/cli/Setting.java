@@ -10,8 +10,8 @@ import io.holdfast.python.PythonOptions;
 import java.util.List;
 
 /**
- * Every setting of {@code holdfast serve}: its key in the configuration file, its kind and its default. Reading,
- * {@code conf/holdfast.json} and {@code docs/settings.md} all follow this table.
+ * Every setting of {@code holdfast serve}: its key in the configuration file, its kind and its default. Reading and
+ * {@code docs/settings.md} follow this table.
  */
 enum Setting {
   BRIDGE("bridge", SettingKind.listening(), "127.0.0.1:7870",
@@ -34,13 +34,13 @@ enum Setting {
   DATA("data", SettingKind.text(), "./data",
       "The data directory: it holds the journal and the generated key. Created with mode 0700 if it does not exist."),
   IN_MEMORY("inMemory", SettingKind.flag(), false,
-      "Keep objects in memory only, without a journal: they end with the host."),
+      "Keep objects in memory only, without a journal: they end with the host. In a cluster, it has no vote."),
   JOURNAL_SNAPSHOT_BYTES("journal.snapshotBytes", SettingKind.whole(1, 1L << 40, "bytes"),
       JournalOptions.DEFAULT_SNAPSHOT_BYTES,
       "The host writes a snapshot, and then shortens its log, after the log has grown by this much. If the latest "
           + "snapshot is larger than that, its size counts instead."),
   AUTHKEY_FILE("authkeyFile", SettingKind.optionalText(), null,
-      "The file with the key that clients share. One newline at its end is ignored. Null: the variable "
+      "The file with the key that clients share. White space around it is ignored. Null: the variable "
           + "HOLDFAST_AUTHKEY, or else the file authkey in the data directory, which the first start creates."),
   DECLARE("declare", SettingKind.texts(), List.of(),
       "Objects to create at the start if they do not exist: NAME=TYPE[,option=value…]. For Python clients also "
@@ -92,9 +92,9 @@ enum Setting {
           + "from it."),
   IDLE("limits.bridge.idleMs", SettingKind.whole(0, 31_536_000_000L, "ms"), 0,
       "A connection that sends nothing for this long is closed. 0: never."),
-  PYTHON_MESSAGE("limits.python.messageBytes", SettingKind.whole(256, 1 << 30, "bytes"),
-      PythonOptions.DEFAULT_MESSAGE_BYTES,
-      "The longest message of a Python client. A longer one gets an error."),
+  PYTHON_MESSAGE("limits.python.messageBytes", SettingKind.whole(0, 1 << 30, "bytes"), 0,
+      "The longest message of a Python client. A longer one gets an error. 0: an eighth of the heap, from 64 to "
+          + "240 MiB."),
   PYTHON_CONNECTIONS("limits.python.connections", SettingKind.whole(1, 10_000_000, "connections"),
       PythonOptions.DEFAULT_CONNECTIONS,
       "The most connections of Python clients at a time."),
@@ -107,6 +107,11 @@ enum Setting {
       "The most connections of browsers and other HTTP clients at a time."),
   HTTP_BODY("limits.http.bodyBytes", SettingKind.whole(1, 1 << 30, "bytes"), HttpOptions.DEFAULT_BODY_BYTES,
       "The longest arguments and the longest result of a call over HTTP. Longer ones fail with TooLarge."),
+  QUOTAS("quotas", QuotaSettings.KIND, List.of(),
+      "How many objects, items and bytes the objects of a user, or those with some names, may have together: "
+          + "{\"names\": \"shop/*\", \"objects\": 100, \"items\": 50000} or {\"user\": \"ana\", \"bytes\": 1000000}."),
+  LOG_LEVELS("logLevels", LogLevels.KIND, List.of(),
+      "What is logged, in place of the levels in conf/logback.xml. A level alone is for all of Holdfast."),
   STUCK_DEADLOCK("stuck.deadlockMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.deadlockMs(),
       "Clients that wait for each other for this long are reported as stuck, for example by 'holdfast top'."),
   STUCK_SILENT("stuck.silentMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.silentMs(),

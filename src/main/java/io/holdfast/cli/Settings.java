@@ -1,38 +1,29 @@
 package io.holdfast.cli;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.holdfast.host.Quota;
 import io.vertx.ext.bridge.PermittedOptions;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of one start. The command line overrides the configuration file, which overrides the defaults. Each
  * setting knows where its value came from, so that errors can name the place.
  */
 final class Settings {
-  private static final int MAX_FILE_BYTES = 1 << 20;
-  private static final JsonMapper MAPPER = JsonMapper.builder()
-      .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-      .build();
-
   private final Map<Setting, Object> values = new EnumMap<>(Setting.class);
   private final Map<Setting, String> sources = new EnumMap<>(Setting.class);
+  private final List<UsageException> problems = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private String formerClusterHost = "127.0.0.1";
 
   private Settings() {
     for (Setting setting : Setting.values()) {
-      put(setting, setting.absent(), "the default of " + setting.key());
+      put(setting, setting.absent(), ofDefault(setting));
     }
   }
 
@@ -40,74 +31,39 @@ final class Settings {
     return new Settings();
   }
 
-  /**
-   * The settings of a file.
-   *
-   * @param shown the file as the user named it
-   * @throws UsageException naming file, key, value and what is allowed
-   */
+  /** The settings of a file, with its problems and warnings. @param shown the file as the user named it */
   static Settings ofFile(Path file, String shown) {
-    byte[] content;
-    try (InputStream in = Files.newInputStream(file)) {
-      content = in.readNBytes(MAX_FILE_BYTES + 1);
-    } catch (IOException e) {
-      throw new UsageException("--config: cannot read '" + shown + "': " + AuthKey.reason(e)
-          + "; give a JSON file like conf/holdfast.json");
-    }
-    if (content.length > MAX_FILE_BYTES) {
-      throw new UsageException("--config: '" + shown + "' is longer than " + MAX_FILE_BYTES
-          + " bytes, the limit for a configuration");
-    }
-    JsonNode root;
-    try {
-      root = MAPPER.readTree(content);
-    } catch (JsonProcessingException e) {
-      String where = e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr() + ", column "
-          + e.getLocation().getColumnNr();
-      throw new UsageException(shown + ": malformed JSON" + where + ": " + e.getOriginalMessage().lines().findFirst()
-          .orElse("")
-          + "; see conf/holdfast.json for an example");
-    } catch (IOException e) {
-      throw new UsageException(shown + ": malformed JSON or not UTF-8; see conf/holdfast.json for an example");
-    }
-    if (!root.isObject()) {
-      throw new UsageException(shown + ": not a JSON object; see conf/holdfast.json for an example");
-    }
     Settings settings = new Settings();
-    settings.readObject(root, "", shown);
+    new SettingsFile(settings, shown).read(file);
     return settings;
   }
 
-  private void readObject(JsonNode object, String prefix, String file) {
-    for (Map.Entry<String, JsonNode> entry : object.properties()) {
-      String key = prefix + entry.getKey();
-      Optional<Setting> setting = Arrays.stream(Setting.values()).filter(s -> s.key().equals(key)).findFirst();
-      if (setting.isPresent()) {
-        put(setting.get(), read(setting.get(), entry.getValue(), file + ": " + key), file + ": " + key);
-      } else if (Arrays.stream(Setting.values()).anyMatch(s -> s.key().startsWith(key + "."))) {
-        if (!entry.getValue().isObject()) {
-          throw UsageException.of(file + ": " + key, entry.getValue(), "use an object with " + keysBelow(key + "."));
-        }
-        readObject(entry.getValue(), key + ".", file);
-      } else {
-        throw new UsageException(file + ": " + "unknown setting " + UsageException.shown(key) + "; the settings "
-            + (prefix.isEmpty() ? "are " : "below '" + prefix.substring(0, prefix.length() - 1) + "' are ")
-            + keysBelow(prefix));
-      }
-    }
+  /** Adds an error of the file. It is reported with all others. */
+  void problem(UsageException problem) {
+    problems.add(problem);
   }
 
-  private static Object read(Setting setting, JsonNode node, String source) {
-    Object value = setting.kind().reading().apply(node, source);
-    if (value == null && !(node.isNull() && setting.absent() == null)) {
-      throw UsageException.of(source, node.isTextual() ? node.textValue() : node, "use " + setting.kind().allowed());
-    }
-    return value;
+  /** The errors of the file. */
+  List<UsageException> problems() {
+    return List.copyOf(problems);
   }
 
-  private static String keysBelow(String prefix) {
-    return String.join(", ", Arrays.stream(Setting.values()).map(Setting::key).filter(key -> key.startsWith(prefix))
-        .map(key -> key.substring(prefix.length()).replaceAll("\\..*", "")).distinct().sorted().toList());
+  /** Adds a line for the user about a setting that works, but should be written in another way. */
+  void warn(String line) {
+    warnings.add(line);
+  }
+
+  /** The address of this machine that version 0.1 gave beside {@code --cluster FILE}. */
+  String formerClusterHost() {
+    return formerClusterHost;
+  }
+
+  void formerClusterHost(String host) {
+    formerClusterHost = host;
+  }
+
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Takes a value from the command line; null if the option was not given. */
@@ -119,17 +75,36 @@ final class Settings {
 
   /** Restores the default. */
   void forget(Setting setting) {
-    put(setting, setting.absent(), "the default of " + setting.key());
+    put(setting, setting.absent(), ofDefault(setting));
   }
 
-  private void put(Setting setting, Object value, String source) {
+  void put(Setting setting, Object value, String source) {
     values.put(setting, value);
     sources.put(setting, source);
+  }
+
+  /** These settings, with the values of others except for the given ones. */
+  Settings keeping(Settings others, Set<Setting> except) {
+    for (Setting setting : Setting.values()) {
+      if (!except.contains(setting)) {
+        put(setting, others.value(setting), others.source(setting));
+      }
+    }
+    return this;
   }
 
   /** Where the value came from: an option, or a file and key. */
   String source(Setting setting) {
     return sources.get(setting);
+  }
+
+  /** Whether somebody chose the value: it is not the default. */
+  boolean isGiven(Setting setting) {
+    return !sources.get(setting).equals(ofDefault(setting));
+  }
+
+  private static String ofDefault(Setting setting) {
+    return "the default of " + setting.key();
   }
 
   /** The value as the setting's kind gives it. */
@@ -144,6 +119,11 @@ final class Settings {
   @SuppressWarnings("unchecked") // the kind of the setting admits lists of texts only
   List<String> texts(Setting setting) {
     return (List<String>) values.get(setting);
+  }
+
+  @SuppressWarnings("unchecked") // as above
+  List<Quota> quotas() {
+    return (List<Quota>) values.get(Setting.QUOTAS);
   }
 
   List<PermittedOptions> permitted(Setting setting) {

@@ -8,9 +8,8 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.vertx.core.datagram.DatagramSocketOptions;
-import io.vertx.core.net.ClientOptionsBase;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
 import java.util.function.BooleanSupplier;
 
@@ -81,8 +80,8 @@ final class SpinningTransport implements Transport, io.vertx.core.spi.transport.
   }
 
   @Override
-  public DatagramChannel datagramChannel() {
-    return io.datagramChannel();
+  public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+    return io.datagramChannelFactory();
   }
 
   @SuppressWarnings("deprecation") // Vert.x asks for it, by a type that Netty gives up
@@ -107,12 +106,12 @@ final class SpinningTransport implements Transport, io.vertx.core.spi.transport.
   }
 
   @Override
-  public void configure(ClientOptionsBase options, int connectTimeout, boolean domainSocket, Bootstrap bootstrap) {
-    io.configure(options, connectTimeout, domainSocket, bootstrap);
+  public void configure(TcpConfig config, boolean domainSocket, Bootstrap bootstrap) {
+    io.configure(config, domainSocket, bootstrap);
   }
 
   @Override
-  public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-    io.configure(options, domainSocket, bootstrap);
+  public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+    io.configure(config, domainSocket, bootstrap);
   }
 }

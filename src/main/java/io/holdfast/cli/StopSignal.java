@@ -19,6 +19,26 @@ final class StopSignal {
 
   /** Runs the action on a signal. The process exits with 0 a few seconds later at most, whatever the action does. */
   static void on(Runnable action) {
+    onEach(() -> {
+      CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS)
+          .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
+      action.run();
+    });
+  }
+
+  /** Runs the action on each signal, which then has no other effect. */
+  static void onEach(Runnable action) {
+    onEach(action, "TERM", "INT");
+  }
+
+  /** Runs the action on each SIGHUP, which then does not end the process. Windows has no such signal. */
+  static void onHangUp(Runnable action) {
+    if (!System.getProperty("os.name").startsWith("Windows")) {
+      onEach(action, "HUP");
+    }
+  }
+
+  private static void onEach(Runnable action, String... names) {
     try {
       // by reflection: the compiler warns about this class, and there is no replacement for it
       Class<?> signal = Class.forName("sun.misc.Signal");
@@ -26,8 +46,6 @@ final class StopSignal {
       Object handler = Proxy.newProxyInstance(StopSignal.class.getClassLoader(), new Class<?>[] {handlerType},
           (proxy, method, arguments) -> {
             if (method.getName().equals("handle")) {
-              CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS)
-                  .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
               action.run();
               return null;
             }
@@ -36,8 +54,9 @@ final class StopSignal {
           });
       Constructor<?> named = signal.getConstructor(String.class);
       Method handle = signal.getMethod("handle", signal, handlerType);
-      handle.invoke(null, named.newInstance("TERM"), handler);
-      handle.invoke(null, named.newInstance("INT"), handler);
+      for (String name : names) {
+        handle.invoke(null, named.newInstance(name), handler);
+      }
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this Java has no sun.misc.Signal; use an OpenJDK of 17 or later", e);
     }

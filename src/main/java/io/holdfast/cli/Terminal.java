@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The process as a command sees it.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param directory the working directory
  * @param interactive whether standard error is a terminal, so that progress can be drawn in place
  */
+@ApiStatus.Internal
 public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
     Path directory, boolean interactive) {
 

@@ -126,7 +126,8 @@ final class TopCommand implements CliCommand {
     Who.Holds first = holders.get(0);
     String address = clients.stream().filter(one -> one.client().equals(first.client()) && !one.address().isEmpty())
         .map(one -> " at " + one.address()).findFirst().orElse("");
-    return name(first.name(), first.client()) + address + more(held.who().held() - 1);
+    String next = first.kind().equals(Who.JOB) ? first.leaseLeftMs().map(ms -> " in " + Ages.text(ms)).orElse("") : "";
+    return name(first.name(), first.client()) + next + address + more(held.who().held() - 1);
   }
 
   private static String waiting(Who who) {

@@ -1,11 +1,30 @@
 package io.holdfast.cli;
 
+import java.util.List;
+
 /** A bad option or setting. The message is one line: the option, its value, what is wrong and what to do. */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  private final transient List<String> lines;
+
   UsageException(String message) {
-    super(message, null, false, false);
+    this(List.of(message));
+  }
+
+  private UsageException(List<String> lines) {
+    super(String.join("\n", lines), null, false, false);
+    this.lines = lines;
+  }
+
+  /** Several errors, each with a line of its own. */
+  static UsageException all(List<UsageException> problems) {
+    return new UsageException(problems.stream().flatMap(problem -> problem.lines.stream()).distinct().toList());
+  }
+
+  /** The message of each error. */
+  List<String> lines() {
+    return lines;
   }
 
   /**

@@ -55,7 +55,8 @@ final class WhoCommand implements CliCommand {
       terminal.out().println("Nobody holds it.");
     } else {
       TextTable holders = new TextTable("HOLDER", "CLIENT", "KIND", "SHARES", "FOR", "LEASE LEFT", "LAST CALL");
-      who.holders().forEach(hold -> holders.add(hold.client().isEmpty() ? "(not known)" : hold.name(), hold.client(),
+      who.holders().forEach(hold -> holders.add(hold.client().isEmpty() && hold.name().isEmpty() ? "(not known)"
+          : hold.name(), hold.client(),
           hold.kind(), hold.shares(), Ages.text(hold.heldMs()), age(hold.leaseLeftMs()),
           hold.silentMs().map(ms -> Ages.text(ms) + " ago").orElse("-")));
       holders.print(terminal.out());

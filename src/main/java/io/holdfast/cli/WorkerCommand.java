@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
       "Run your Python classes and functions for the clients of a host.",
       "The processes import MODULE from the current directory and offer its public classes and functions. With "
           + "MODULE:MANAGER they offer what this manager class has registered. They run until SIGTERM or Ctrl-C, and "
-          + "attach again when the host was away. Needs Python 3.8 or later as python3 on the PATH."
+          + "finish their calls then. They attach again when the host was away. Needs Python 3.8 or later as python3 "
+          + "on the PATH."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -39,6 +40,7 @@ final class WorkerCommand implements CliCommand {
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)");
   /** Cleaners of temporary directories delete what nobody has touched for days. */
   private static final long TOUCH_HOURS = 6;
+  private static final long LONGEST_GRACE_S = 31_536_000;
 
   @Parameters(index = "0", paramLabel = "MODULE[:MANAGER]", description = "What to offer.")
   private String code;
@@ -58,11 +60,18 @@ final class WorkerCommand implements CliCommand {
       + "others have objects (default: one for each processor).")
   private Integer processes;
 
+  @Option(names = "--grace", paramLabel = "SECONDS", defaultValue = "30", description = "How long calls may still run "
+      + "after SIGTERM or Ctrl-C (default ${DEFAULT-VALUE}). A second signal ends them at once.")
+  private double grace;
+
   @Override
   public Future<Integer> run(Terminal terminal) {
     Endpoint.connecting(at, "--at");
     if (processes != null && processes < 1) {
       throw UsageException.of("--processes", processes, "use 1 or more");
+    }
+    if (!(grace >= 0 && grace <= LONGEST_GRACE_S)) {
+      throw UsageException.of("--grace", grace, "use a number of seconds from 0 to " + LONGEST_GRACE_S);
     }
     AuthKey key = AuthKey.ofClient(terminal, authkeyFile, null);
     String python = terminal.program("python3").orElseThrow(() -> new UsageException("worker: python3 is not on the "
@@ -110,9 +119,12 @@ final class WorkerCommand implements CliCommand {
           .redirectError(ProcessBuilder.Redirect.INHERIT);
       Process workers = command.start(); // they end when their standard input does, so also with this process
       AtomicBoolean stopped = new AtomicBoolean();
-      StopSignal.on(() -> {
-        stopped.set(true);
-        workers.destroy();
+      StopSignal.onEach(() -> {
+        if (stopped.getAndSet(true)) {
+          workers.destroyForcibly();
+        } else {
+          workers.toHandle().destroy(); // the process itself would close its input, too
+        }
       });
       while (!workers.waitFor(TOUCH_HOURS, TimeUnit.HOURS)) {
         FileTime now = FileTime.fromMillis(System.currentTimeMillis());
@@ -128,7 +140,7 @@ final class WorkerCommand implements CliCommand {
 
   private List<String> command(String python, Path program, AuthKey key) {
     List<String> command = new ArrayList<>(List.of(python, program.toString(), code, "--at=" + at,
-        "--end-with-input"));
+        "--grace=" + grace, "--end-with-input"));
     if (!key.origin().equals(AuthKey.VARIABLE)) {
       command.add("--authkey-file=" + key.origin());
     }

@@ -1,8 +1,15 @@
 package io.holdfast.client;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,13 +37,17 @@ import java.util.stream.Stream;
  * @param name what the client is called where people look at the host, at most 100 characters; by default its main
  *     class and process id
  * @param others more hosts of the same cluster, in the order in which to try them
+ * @param patienceMs how long calls wait while no host can be reached, in milliseconds; default 30 s. If the client has
+ *     acquired or leased something, they wait for the lease of the session at most
  */
 public record BridgeAddress(String host, int port, Key key, long leaseMs, Optional<String> trustPath,
-    Optional<String> user, Optional<Certificate> certificate, String name, List<Other> others) {
+    Optional<String> user, Optional<Certificate> certificate, String name, List<Other> others, long patienceMs) {
   /** The port that hosts listen on by default. */
   public static final int DEFAULT_PORT = 7870;
   /** The default lease, in milliseconds. */
   public static final long DEFAULT_LEASE_MS = 10_000;
+  /** The default patience, in milliseconds. */
+  public static final long DEFAULT_PATIENCE_MS = 30_000;
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(\\[(?<ip6>[0-9a-fA-F:.]+)]|(?<host>[^:/\\[\\]\\s]+))(:(?<port>[0-9]{1,5}))?");
 
@@ -48,16 +59,48 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
   public record Certificate(String certificatePath, String keyPath) {
   }
 
-  /** A key whose bytes never appear in a log. */
+  /**
+   * A key whose bytes never appear in a log. Line ends and a byte order mark around it are not part of it: they come
+   * from the file that it was in.
+   */
   public static final class Key {
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+
+    private final byte[] given;
     private final byte[] bytes;
 
-    private Key(byte[] bytes) {
-      this.bytes = bytes.clone();
+    private Key(byte[] given, byte[] bytes) {
+      if (bytes.length == 0) {
+        throw new IllegalArgumentException("'key' is empty; 'holdfast serve' writes the host's key to data/authkey");
+      }
+      this.given = given;
+      this.bytes = bytes;
+    }
+
+    private static Key of(byte[] key) {
+      byte[] given = Objects.requireNonNull(key, "'key' is null").clone();
+      int from = Arrays.mismatch(given, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length ? BYTE_ORDER_MARK.length : 0;
+      int to = given.length;
+      while (from < to && isLineEnd(given[from])) {
+        from++;
+      }
+      while (from < to && isLineEnd(given[to - 1])) {
+        to--;
+      }
+      return new Key(given, Arrays.copyOfRange(given, from, to));
+    }
+
+    private static boolean isLineEnd(byte character) {
+      return character == '\n' || character == '\r';
     }
 
     byte[] bytes() {
       return bytes;
+    }
+
+    /** The key with what is around it, for a host that has it so; empty if there is nothing. */
+    Optional<Key> asGiven() {
+      return given.length == bytes.length ? Optional.empty() : Optional.of(new Key(given, given));
     }
 
     @Override
@@ -70,9 +113,15 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
     others = List.copyOf(others);
   }
 
+  /** An address with the default patience. */
+  public BridgeAddress(String host, int port, Key key, long leaseMs, Optional<String> trustPath, Optional<String> user,
+      Optional<Certificate> certificate, String name, List<Other> others) {
+    this(host, port, key, leaseMs, trustPath, user, certificate, name, others, DEFAULT_PATIENCE_MS);
+  }
+
   /** An address without TLS, with the default lease. */
   public static BridgeAddress of(String host, int port, byte[] key) {
-    return new BridgeAddress(host, port, new Key(key), DEFAULT_LEASE_MS, Optional.empty(), Optional.empty(),
+    return new BridgeAddress(host, port, Key.of(key), DEFAULT_LEASE_MS, Optional.empty(), Optional.empty(),
         Optional.empty(), ProgramName.ofProcess(), List.of());
   }
 
@@ -82,12 +131,27 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
    * @param address {@code "host:port"}, or {@code "host"} for port {@value #DEFAULT_PORT}; an IPv6 address goes in
    *     brackets: {@code "[::1]:7870"}. Several hosts of a cluster are separated by commas
    * @param key the shared key of the hosts, as text
-   * @throws IllegalArgumentException when the address has another form
+   * @throws IllegalArgumentException when the address has another form, or the key is empty
    */
   public static BridgeAddress of(String address, String key) {
+    Objects.requireNonNull(address, "'address' is null");
+    Objects.requireNonNull(key, "'key' is null");
     List<Other> hosts = Stream.of(address.split(",", -1)).map(each -> parse(each.strip())).toList();
     return of(hosts.get(0).host, hosts.get(0).port, key.getBytes(StandardCharsets.UTF_8))
         .withOthers(hosts.subList(1, hosts.size()));
+  }
+
+  /**
+   * As {@link #of(String, String)}, with the file that has the key.
+   *
+   * @throws UncheckedIOException when it cannot be read
+   */
+  public static BridgeAddress of(String address, Path keyFile) {
+    try {
+      return of(address, Files.readString(keyFile));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the key file '" + keyFile + "' cannot be read: " + e, e);
+    }
   }
 
   private static Other parse(String address) {
@@ -103,33 +167,54 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
 
   /** The same address with another lease, in milliseconds; 0 ends the session as soon as its connection breaks. */
   public BridgeAddress withLeaseMs(long lease) {
-    return new BridgeAddress(host, port, key, lease, trustPath, user, certificate, name, others);
+    return new BridgeAddress(host, port, key, lease, trustPath, user, certificate, name, others, patienceMs);
+  }
+
+  /** As {@link #withLeaseMs}. */
+  public BridgeAddress withLease(Duration lease) {
+    return withLeaseMs(lease.toMillis());
+  }
+
+  /** The same address with another patience, in milliseconds. */
+  public BridgeAddress withPatienceMs(long patience) {
+    return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, name, others, patience);
+  }
+
+  /** The same address with another patience: how long calls wait while no host can be reached. */
+  public BridgeAddress withPatience(Duration patience) {
+    return withPatienceMs(patience.toMillis());
   }
 
   /** The same address over TLS, trusting the certificates in a PEM file. */
   public BridgeAddress withTrust(String pemPath) {
-    return new BridgeAddress(host, port, key, leaseMs, Optional.of(pemPath), user, certificate, name, others);
+    return new BridgeAddress(host, port, key, leaseMs, Optional.of(pemPath), user, certificate, name, others,
+        patienceMs);
   }
 
   /** The same address, connecting as a user of the host; {@code key} must be that user's. */
   public BridgeAddress withUser(String userName) {
-    return new BridgeAddress(host, port, key, leaseMs, trustPath, Optional.of(userName), certificate, name, others);
+    return new BridgeAddress(host, port, key, leaseMs, trustPath, Optional.of(userName), certificate, name, others,
+        patienceMs);
   }
 
   /** The same address, with another name for this client. People see it; it gives no rights. */
   public BridgeAddress withName(String clientName) {
-    return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, clientName, others);
+    return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, clientName, others, patienceMs);
   }
 
   /** The same address, showing a client certificate to the host. Requires {@link #withTrust}, as TLS carries it. */
   public BridgeAddress withCertificate(String certificatePath, String keyPath) {
     return new BridgeAddress(host, port, key, leaseMs, trustPath, user,
-        Optional.of(new Certificate(certificatePath, keyPath)), name, others);
+        Optional.of(new Certificate(certificatePath, keyPath)), name, others, patienceMs);
   }
 
   /** The same address, with these hosts of its cluster to go on at when the first one is lost. */
   public BridgeAddress withOthers(List<Other> hosts) {
-    return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, name, hosts);
+    return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, name, hosts, patienceMs);
+  }
+
+  BridgeAddress withKey(Key other) {
+    return new BridgeAddress(host, port, other, leaseMs, trustPath, user, certificate, name, others, patienceMs);
   }
 
   /** The same hosts, the next one first. */
@@ -140,7 +225,8 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
     List<Other> after = new ArrayList<>(others);
     Other first = after.remove(0);
     after.add(new Other(host, port));
-    return new BridgeAddress(first.host, first.port, key, leaseMs, trustPath, user, certificate, name, after);
+    return new BridgeAddress(first.host, first.port, key, leaseMs, trustPath, user, certificate, name, after,
+        patienceMs);
   }
 
   @Override

@@ -66,6 +66,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private long provedMs;
   private boolean resumed;
   private boolean inCluster;
+  private boolean confirms;
   private long mostCalls;
   private boolean flushWaits;
   private boolean closed;
@@ -77,6 +78,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private String type;
   private String to;
   private Value result;
+  private boolean confirm;
 
   private BridgeLink(ContextInternal context, NetSocket socket, BridgeAddress address, BridgePath path, byte[] nonce,
       Optional<Credentials> before) {
@@ -171,7 +173,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       long number = number(to);
       if (number >= FIRST_CALL) {
         path.answered(number, null, new Unknown("the host answered the call, but the answer cannot be read: "
-            + e.getMessage()));
+            + e.getMessage()), false);
       } else {
         said = new Unavailable(address + " does not speak the protocol of a bridge: " + e.getMessage());
         socket.close();
@@ -184,6 +186,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     type = "";
     to = null;
     result = NoneValue.NONE;
+    confirm = false;
     if (in.nextToken() != JsonToken.START_OBJECT) {
       throw new MalformedValue("a frame is a JSON object");
     }
@@ -206,6 +209,8 @@ final class BridgeLink implements FrameDecoder.Sink {
       in.nextToken();
       if (name.equals("result")) {
         result = ValueJson.read(in);
+      } else if (name.equals("confirm")) {
+        confirm = confirms && in.currentToken() == JsonToken.VALUE_TRUE;
       } else {
         in.skipChildren();
       }
@@ -216,7 +221,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     long number = number(to);
     if (type.equals("message")) {
       if (number >= FIRST_CALL) {
-        path.answered(number, result, null);
+        path.answered(number, result, null, confirm);
       } else if (number >= 0) {
         handshake(number, (DictValue) ValueJson.fromBytes(bytes, offset, length));
       }
@@ -225,10 +230,10 @@ final class BridgeLink implements FrameDecoder.Sink {
     } else if (type.equals("err")) {
       HoldfastException failure = WireError.read((DictValue) ValueJson.fromBytes(bytes, offset, length));
       if (number >= FIRST_CALL) {
-        path.answered(number, null, failure);
+        path.answered(number, null, failure, false);
       } else {
         said = failure;
-        if (credentials == null) { // the handshake has failed
+        if (credentials == null && number >= 0) { // the handshake has failed; after other errors the host closes
           socket.close();
         }
       }
@@ -282,7 +287,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", base64(nonce),
         "proof", base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
         "lease", address.leaseMs(), "idle", SILENCE_MS, "resume", resume, "user", address.user().orElse(null),
-        "name", address.name(), "language", "java"));
+        "name", address.name(), "language", "java", "confirms", true));
     flush();
   }
 
@@ -295,6 +300,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     credentials = new Credentials(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0));
     resumed = Value.of(true).equals(answer.get("resumed"));
     inCluster = Value.of(true).equals(answer.get("cluster"));
+    confirms = Value.of(true).equals(answer.get("confirms"));
     mostCalls = integer(answer, "calls", Long.MAX_VALUE);
     int frameLimit = (int) Math.min(integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
     decoder.limit(frameLimit);
@@ -347,8 +353,12 @@ final class BridgeLink implements FrameDecoder.Sink {
       Buffer bytes = out.take();
       int size = bytes.length();
       unsentBytes += size;
-      socket.write(bytes).onComplete(done -> unsentBytes -= size);
+      socket.write(bytes).onComplete(done -> {
+        unsentBytes -= size;
+        path.drained();
+      });
     }
+    path.flushed();
   }
 
   // ---------------------------------------------------------------- the end

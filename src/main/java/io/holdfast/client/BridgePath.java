@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -36,38 +37,55 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A connection to the bridge of a host in another JVM. Its session survives broken connections.
  *
  * <p>When the TCP connection breaks, the path connects again: to the next host if it has several addresses. It resumes
- * the session and repeats the unanswered calls; their numbers let the host run each at most once. The session is lost
- * when it cannot be resumed or when its lease runs out first. Then everything it held is released, calls that were sent
- * fail with {@code Unknown} and others with {@code Unavailable}, the handler of {@link #onSessionLost} runs, and a new
- * session begins as soon as a host can be reached. Until then calls fail at once with {@code Unavailable}.
+ * the session and repeats the unanswered calls; their numbers let the host run each at most once. Calls that were not
+ * sent wait for a connection, for the patience of the address at most.
+ *
+ * <p>The session is lost when it cannot be resumed, or when no host could be reached for too long: for the patience,
+ * or for the lease of the session if the client has acquired or leased something. Then everything it held is
+ * released, calls that were sent fail with {@code Unknown}, calls that may rely on what it held with {@code
+ * Unavailable}, the handler of {@link #onSessionLost} runs, and a new session begins as soon as a host can be
+ * reached.
+ *
+ * <p>Calls beyond what the host takes at a time wait here for their turn.
  *
  * <p>Thread-safe. The path has a context of its own, on which it answers calls.
  */
+@ApiStatus.Internal
 public final class BridgePath implements CallPath {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MOST_CALLS = 100_000;
   private static final long MOST_UNSENT_BYTES = 64 << 20;
   private static final long GRACE_MS = 2_000;
   private static final long GOODBYE_MS = 2_000;
-  private static final int MOST_GOODBYES = 5;
+  private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
 
   /** A call that the bridge has not answered yet. */
   private static final class PendingCall {
     private final Call call;
     private final long number; // its reply address, unique even for calls without a callId
+    private final long madeMs;
+    private boolean waited; // before it was sent
     private boolean sent; // so that it may have reached the host
     private long sentMs; // the last time
+    private long repeatedMs; // the first time; 0 if it never was
     private boolean cancelled;
 
-    private PendingCall(Call call, long number) {
+    private PendingCall(Call call, long number, long madeMs) {
       this.call = call;
       this.number = number;
+      this.madeMs = madeMs;
+    }
+
+    private CallData data() {
+      return (waited || sent) && call instanceof ClientCall ofProgram ? ofProgram.presentData() : call.data();
     }
   }
 
@@ -83,15 +101,20 @@ public final class BridgePath implements CallPath {
   private volatile boolean inDoubt; // whether the session still lives
   private volatile Runnable sessionLost = () -> { };
   private volatile Runnable doubted = () -> { };
+  private volatile LongSupplier received = () -> 0;
 
   // on the context
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
+  private final Map<Long, PendingCall> unsent = new LinkedHashMap<>(); // those of them that wait to be sent, or again
+  private final Receipts receipts = new Receipts();
   private BridgeLink link; // null while there is no connection
   private BridgeLink.Credentials credentials; // null when the session is lost
   private long nextNumber = BridgeLink.FIRST_CALL;
   private long mostCalls = MOST_CALLS; // unanswered at one time, as the host said last
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
+  private boolean holds; // whether the session may hold a lock or something else
+  private boolean heldBefore; // whether the session before it did: calls that were meant for it may rely on a lost lock
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
   private long lastTickMs;
   private long lastHeardMs;
@@ -99,8 +122,8 @@ public final class BridgePath implements CallPath {
   private HoldfastException trouble; // why there is no connection
   private int tried; // hosts, one after the other
   private boolean connecting;
+  private long floor; // what the program had received when the session was lost or closed
   private long goodbye; // the number of its answer
-  private int goodbyes; // connections that broke before its answer came
   private boolean dismissed; // it came
   private Promise<Void> closing;
   private volatile boolean closed; // written on the context
@@ -162,7 +185,9 @@ public final class BridgePath implements CallPath {
       ticker = context.owner().setPeriodic(life.tickMs(), tick -> tick());
       connected.complete(this);
     }).onFailure(e -> {
-      if (closing == null && !(e instanceof Denied) && nextOfRound()) {
+      Optional<BridgeAddress.Key> otherKey = e instanceof Denied ? address.key().asGiven() : Optional.empty();
+      otherKey.ifPresent(key -> address = address.withKey(key));
+      if (closing == null && (otherKey.isPresent() || !(e instanceof Denied) && nextOfRound())) {
         openFirst();
         return;
       }
@@ -194,6 +219,7 @@ public final class BridgePath implements CallPath {
     session = credentials.session();
     life = new SessionLife(credentials.leaseMs(), opened.provedMs());
     inDoubt = false;
+    holds &= opened.isResumed();
     pings.clear();
     trouble = null;
     tried = 0;
@@ -222,6 +248,11 @@ public final class BridgePath implements CallPath {
   @Override
   public void onDoubt(Runnable handler) {
     doubted = handler;
+  }
+
+  @Override
+  public void onGoodbye(LongSupplier receivedBelow) {
+    received = receivedBelow;
   }
 
   /**
@@ -260,17 +291,43 @@ public final class BridgePath implements CallPath {
   }
 
   private void accept(Call call) {
+    if (credentials != null && !isOfThisSession(call) && mayMove(call)) {
+      ((ClientCall) call).makeAgain();
+      return;
+    }
     HoldfastException refusal = refusal(call);
     if (refusal != null) {
       call.fail(refusal);
       return;
     }
-    PendingCall waiting = new PendingCall(call, nextNumber++);
+    PendingCall waiting = new PendingCall(call, nextNumber++, nowMs());
     pending.put(waiting.number, waiting);
-    if (link != null && !send(waiting)) {
+    if (!unsent.isEmpty() || !hasRoom()) {
+      waiting.waited = true;
+      unsent.put(waiting.number, waiting);
+    } else if (!send(waiting)) {
       return;
     }
     call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
+  }
+
+  /** Whether the host takes the latest of the pending calls now. */
+  private boolean hasRoom() {
+    return link != null && pending.size() - unsent.size() <= mostCalls && link.unsentBytes() <= MOST_UNSENT_BYTES;
+  }
+
+  private void sendUnsent() {
+    while (!unsent.isEmpty() && link != null && pending.size() - unsent.size() < mostCalls
+        && link.unsentBytes() <= MOST_UNSENT_BYTES) {
+      PendingCall next = unsent.values().iterator().next();
+      unsent.remove(next.number);
+      send(next);
+    }
+  }
+
+  /** The socket has taken something. */
+  void drained() {
+    sendUnsent();
   }
 
   /** Why the call is refused; null if it is accepted. */
@@ -278,29 +335,35 @@ public final class BridgePath implements CallPath {
     if (closed || closing != null) {
       return new Unavailable("this client is closed");
     }
-    if (credentials == null) {
-      return new Unavailable(call + " did not run: there is no connection to " + address + " ("
-          + trouble.getMessage() + "); this client is trying again");
+    if (credentials == null && !mayMove(call)) {
+      return notConnected(call);
     }
-    if (call.caller().session() != null && !call.caller().session().equals(session)) {
+    if (!isOfThisSession(call)) {
       return new Unavailable(call + " did not run: its session was lost before it was sent");
     }
-    if (pending.size() >= mostCalls) { // also while there is no connection: the next one takes no more
-      return new Unavailable(call + " did not run: the connection to " + address + " has " + pending.size()
-          + " unanswered calls, its limit");
-    }
-    if (link != null && link.unsentBytes() > MOST_UNSENT_BYTES) {
-      return new Unavailable(call + " did not run: more than " + MOST_UNSENT_BYTES + " bytes wait to be sent to "
-          + address);
-    }
-    return null;
+    return pending.size() < MOST_CALLS ? null : new Unavailable(call + " did not run: " + MOST_CALLS
+        + " calls of this client wait already");
+  }
+
+  private Unavailable notConnected(Call call) {
+    return new Unavailable(call + " did not run: there is no connection to " + address + " (" + trouble.getMessage()
+        + "); this client is trying again");
+  }
+
+  /** Whether a call that was not sent can go on in the next session: it does not rely on what the last one held. */
+  private boolean mayMove(Call call) {
+    return call instanceof ClientCall ofProgram && (!heldBefore || ofProgram.knowsOfLoss());
+  }
+
+  private boolean isOfThisSession(Call call) {
+    return call.caller().session() == null || call.caller().session().equals(session);
   }
 
   /** @return false when it could not be written, and has failed */
   private boolean send(PendingCall waiting) {
     long now = nowMs();
     try {
-      CallFrames.call(link.out(), waiting.call, waiting.number, now);
+      CallFrames.call(link.out(), waiting.data(), waiting.number, now);
     } catch (FrameOutput.FrameTooLong e) {
       return refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
           + ", the limit of a frame"));
@@ -308,8 +371,8 @@ public final class BridgePath implements CallPath {
       link.out().abandon();
       return refuse(waiting, new BadArguments(waiting.call + ": " + e.getMessage()));
     }
-    if (waiting.sent && link.isInCluster()) {
-      waiting.call.doubt();
+    if (waiting.sent) {
+      repeats(waiting, now);
     }
     waiting.sent = true;
     waiting.sentMs = now;
@@ -320,8 +383,19 @@ public final class BridgePath implements CallPath {
     return true;
   }
 
+  private void repeats(PendingCall waiting, long now) {
+    waiting.repeatedMs = waiting.repeatedMs == 0 ? now : waiting.repeatedMs;
+    if (link.isInCluster()) {
+      waiting.call.doubt();
+    }
+    if (waiting.call instanceof ClientCall call) {
+      call.repeated();
+    }
+  }
+
   private boolean refuse(PendingCall waiting, HoldfastException failure) {
     pending.remove(waiting.number);
+    unsent.remove(waiting.number);
     waiting.call.fail(failure);
     return false;
   }
@@ -339,38 +413,102 @@ public final class BridgePath implements CallPath {
     }
   }
 
-  /** A call was answered: a result, or a failure if that is not null. */
-  void answered(long number, Value result, HoldfastException failure) {
+  /**
+   * A call was answered: a result, or a failure if that is not null.
+   *
+   * @param confirm whether the host keeps what the call removed until it hears that the program has it
+   */
+  void answered(long number, Value result, HoldfastException failure, boolean confirm) {
     if (closing != null && number == goodbye) {
       dismissed = true; // the close of the connection follows
       return;
     }
-    PendingCall answered = pending.remove(number);
-    if (answered == null) {
+    PendingCall answered = pending.get(number);
+    if (answered == null || failure instanceof Unavailable && isSentAgain(answered)) {
       return;
     }
-    life.answered(answered.sentMs);
-    if (failure == null) {
-      answered.call.succeed(result);
+    pending.remove(number);
+    proved(answered.sentMs);
+    Call call = answered.call;
+    if (failure != null) {
+      call.fail(failure);
+    } else if (confirm && closing != null) {
+      call.fail(new Unavailable(call + " had no effect: this client was closed, so its result goes back"));
     } else {
-      answered.call.fail(failure);
+      holds = holds || result.truth()
+          && (call.operation().startsWith("acquire") || call.operation().startsWith("lease"));
+      if (confirm && call instanceof ClientCall ofProgram) {
+        ofProgram.confirmWith(give -> received(call.caller().callId(), give));
+      } else if (confirm) {
+        received(call.caller().callId(), () -> { });
+      }
+      call.succeed(result);
     }
+    sendUnsent();
+  }
+
+  /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
+  private boolean isSentAgain(PendingCall refused) {
+    if (refused.repeatedMs == 0 || !link.isInCluster() || nowMs() - refused.repeatedMs >= address.patienceMs()) {
+      return false;
+    }
+    context.setTimer(REPEAT_MS, later -> {
+      if (pending.containsKey(refused.number) && link != null) {
+        send(refused);
+      }
+    });
+    return true;
+  }
+
+  /** The host has heard what was sent before that time. */
+  private void proved(long sentMs) {
+    life.answered(sentMs);
+    receipts.proved(sentMs);
+  }
+
+  /** Tells the host that the program has a result. @param give gives it to the program, as soon as that is sent */
+  private void received(long callId, Runnable give) {
+    if (!context.inThread()) {
+      context.nettyEventLoop().execute(() -> received(callId, give));
+      return;
+    }
+    receipts.add(callId, nowMs(), give);
+    if (link == null) {
+      receipts.sent();
+    } else {
+      CallFrames.received(link.out(), callId);
+      link.flushSoon();
+    }
+  }
+
+  /** Everything that was written is on its way. */
+  void flushed() {
+    receipts.sent();
   }
 
   // ---------------------------------------------------------------- connections
 
   /** After a pause of this process what comes now may be older than the end of the session: that is told first. */
   void arriving() {
-    if (credentials != null && life.mayHaveEnded(nowMs())) {
+    if (credentials != null && isLost(nowMs())) {
       doubt();
     }
+  }
+
+  /**
+   * Whether the session counts as lost by then. What it holds may belong to others when its lease is over. If it holds
+   * nothing there is more time: a host that was restarted may still resume it.
+   */
+  private boolean isLost(long ms) {
+    return inDoubt || (holds ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
+        && life.silentFor(ms) >= Math.max(SessionLife.surely(credentials.leaseMs()), address.patienceMs()));
   }
 
   /** The oldest ping without an answer was answered. */
   void ponged() {
     Long sentMs = pings.poll();
     if (sentMs != null) {
-      life.answered(sentMs);
+      proved(sentMs);
     }
   }
 
@@ -381,6 +519,7 @@ public final class BridgePath implements CallPath {
     }
     link = null;
     trouble = reason;
+    receipts.sent();
     if (closing != null) {
       leave();
       return;
@@ -424,18 +563,17 @@ public final class BridgePath implements CallPath {
   }
 
   private void reconnected(BridgeLink opened) {
-    if (closed) {
-      opened.abandon(new Unavailable("this client is closed"));
-      return;
-    } else if (closing != null) {
+    if (closing != null) {
       link = opened;
+      receipts.repeat(opened);
       goodbye = endSession(opened);
       return;
     }
-    if (credentials != null && (inDoubt || life.mayHaveEnded(nowMs()))) {
+    if (credentials != null && isLost(nowMs())) {
       lose();
     }
     if (credentials == null && opened.isResumed()) { // its loss was told meanwhile: nobody would give back what it has
+      receipts.repeat(opened);
       endSession(opened);
       reconnect();
       return;
@@ -444,10 +582,25 @@ public final class BridgePath implements CallPath {
       trouble = new Unavailable("the host has ended the session");
       lose();
     }
+    List<ClientCall> moving = credentials == null ? takeAll() : List.of();
     adopt(opened);
-    for (PendingCall waiting : List.copyOf(pending.values())) {
-      send(waiting);
+    if (opened.isResumed()) {
+      receipts.repeat(opened);
+    } else {
+      receipts.forget();
     }
+    unsent.clear();
+    unsent.putAll(pending); // the oldest first, and no more than this host takes
+    sendUnsent();
+    moving.forEach(ClientCall::makeAgain);
+  }
+
+  /** The calls that have waited without a session. */
+  private List<ClientCall> takeAll() {
+    List<ClientCall> calls = pending.values().stream().map(waiting -> (ClientCall) waiting.call).toList();
+    pending.clear();
+    unsent.clear();
+    return calls;
   }
 
   /** Tells the holders of locks at once that others may have them. */
@@ -461,8 +614,10 @@ public final class BridgePath implements CallPath {
   /** The host does not repeat answers of a session that has ended, so the fate of sent calls stays unknown. */
   private void lose() {
     doubt();
+    heldBefore = holds;
     credentials = null;
-    failWhere(waiting -> true, waiting -> waiting.sent
+    floor = received.getAsLong();
+    failWhere(waiting -> waiting.sent || !mayMove(waiting.call), waiting -> waiting.sent
         ? new Unknown(waiting.call + " was sent before its session was lost (" + trouble.getMessage()
         + "); it may have run")
         : new Unavailable(waiting.call + " did not run: its session was lost before it was sent"));
@@ -484,9 +639,8 @@ public final class BridgePath implements CallPath {
       life.heardSince(lastTickMs);
     }
     lastTickMs = now;
-    if (closing == null && credentials != null && (inDoubt || life.mayHaveEnded(now + life.tickMs()))) {
-      HoldfastException silence = new Unavailable(address + " did not answer for longer than the lease of the session, "
-          + credentials.leaseMs() + " ms");
+    if (closing == null && credentials != null && isLost(now + life.tickMs())) {
+      HoldfastException silence = new Unavailable(address + " did not answer for " + life.silentFor(now) + " ms");
       trouble = trouble == null ? silence : trouble;
       lose();
       if (link != null) {
@@ -502,9 +656,16 @@ public final class BridgePath implements CallPath {
       link.flushSoon();
     }
     failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
-        && now >= waiting.call.deadlineMs() + (link == null ? 0 : GRACE_MS), waiting -> waiting.sent
+        && now >= waiting.call.deadlineMs() + (link == null || !waiting.sent ? 0 : GRACE_MS)
+        && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
             ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
             : new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + address));
+    if (!unsent.isEmpty()) {
+      failWhere(waiting -> !waiting.sent && now - waiting.madeMs >= address.patienceMs(), waiting -> link == null
+          ? notConnected(waiting.call) : new Unavailable(waiting.call + " did not run: it has waited for "
+          + address.patienceMs() + " ms, because " + address + " has " + (pending.size() - unsent.size())
+          + " unanswered calls, its limit"));
+    }
   }
 
   // ---------------------------------------------------------------- the end
@@ -539,7 +700,9 @@ public final class BridgePath implements CallPath {
       return;
     }
     closing = done;
-    context.setTimer(GOODBYE_MS, late -> finish());
+    floor = received.getAsLong();
+    retries.succeeded();
+    context.setTimer(GOODBYE_MS, late -> finish()); // the program does not wait for longer
     if (link != null) {
       goodbye = endSession(link);
     } else if (!connecting) {
@@ -549,17 +712,20 @@ public final class BridgePath implements CallPath {
 
   /** Without a goodbye the host would keep what the session holds until its lease is over: so it is said again. */
   private void leave() {
-    if (dismissed || credentials == null || credentials.leaseMs() == 0 || goodbyes++ == MOST_GOODBYES) {
+    boolean isOver = dismissed || credentials == null || life.mayHaveEnded(nowMs()) || credentials.leaseMs() == 0;
+    if (isOver || closed && context.owner().closeFuture().isClosed()) {
       finish();
-    } else if (!closed) {
-      reconnect();
+      client.close();
+      owner.remove(closeHook);
+    } else {
+      context.setTimer(retries.failed(credentials.leaseMs()), again -> reconnect());
     }
   }
 
   /** Says goodbye; the host then closes the connection. @return the number of the answer */
   private long endSession(BridgeLink ending) {
     long number = nextNumber++;
-    CallFrames.auth(ending.out(), number, DictValue.of("op", "close"));
+    CallFrames.auth(ending.out(), number, DictValue.of("op", "close", "floor", floor));
     ending.flushSoon();
     context.setTimer(GOODBYE_MS, late -> ending.abandon(new Unavailable("this client is closed")));
     return number;
@@ -576,8 +742,6 @@ public final class BridgePath implements CallPath {
         ? new Unknown(waiting.call + " was sent before this client was closed; it may have run")
         : new Unavailable("this client is closed"));
     connected.tryFail(new Unavailable("this client was closed before it was connected"));
-    client.close();
-    owner.remove(closeHook);
     closing.complete();
   }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.value.DictValue;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameOutput;
@@ -17,6 +17,8 @@ final class CallFrames {
   private static final byte[] REPLY = Json.ascii(",\"replyAddress\":\"");
   private static final byte[] BODY = Json.ascii("\",\"body\":");
   private static final byte[] CANCEL_BODY = Json.ascii(",\"body\":{\"replyAddress\":\"");
+  private static final byte[] RECEIVED =
+      Json.ascii("{\"type\":\"send\",\"address\":\"holdfast.received\",\"body\":{\"call\":");
   private static final byte[] CANCEL_END = Json.ascii("\"}}");
 
   private CallFrames() {
@@ -26,15 +28,20 @@ final class CallFrames {
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws io.holdfast.value.MalformedValue when an argument is nested too deep; nothing is left of it then
    */
-  static void call(FrameOutput out, Call call, long number, long nowMs) {
+  static void call(FrameOutput out, CallData call, long number, long nowMs) {
     String name = call.target().name();
     out.begin().raw(SEND).text(name.isEmpty() ? OBJECTS : OBJECT + name).raw(REPLY).number(number).raw(BODY);
-    CallFields.write(out, call.data(), nowMs);
+    CallFields.write(out, call, nowMs);
     out.raw('}').end();
   }
 
   static void cancel(FrameOutput out, long number) {
     out.begin().raw(SEND).text(CANCEL).raw(CANCEL_BODY).number(number).raw(CANCEL_END).end();
+  }
+
+  /** The program has the result of that call. Nobody answers. */
+  static void received(FrameOutput out, long callId) {
+    out.begin().raw(RECEIVED).number(callId).raw('}').raw('}').end();
   }
 
   static void ping(FrameOutput out) {

@@ -31,6 +31,16 @@ final class CallNumbers {
     return new Caller(session, holder, next++, floor, open);
   }
 
+  /** The lowest call without an answer. */
+  synchronized long firstOpen() {
+    return open.length > 0 ? open[0] : floor;
+  }
+
+  /** The caller of an earlier call that is sent now. */
+  synchronized Caller present(Caller earlier) {
+    return new Caller(earlier.session(), earlier.holder(), earlier.callId(), floor, open);
+  }
+
   synchronized void answered(long number) {
     if (number < floor) {
       close(number);

@@ -3,8 +3,11 @@ package io.holdfast.client;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
+import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Carries the calls of a client to the objects: within this JVM and its cluster, or through a bridge. Thread-safe. */
+@ApiStatus.Internal
 public interface CallPath {
 
   /** The id of the session that calls are made in. */
@@ -39,6 +42,13 @@ public interface CallPath {
 
   /** Sets what to run when {@link #mayHaveEnded} becomes true, before calls are told; it must not block. */
   default void onDoubt(Runnable handler) {
+  }
+
+  /**
+   * Sets what knows below which number the program has the answers of all its calls. The path says it with its goodbye:
+   * what other answers contain goes back to its place.
+   */
+  default void onGoodbye(LongSupplier floor) {
   }
 
   /**

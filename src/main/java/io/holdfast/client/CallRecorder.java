@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
@@ -10,7 +9,6 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -19,19 +17,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A proxy that records the calls of a batch instead of sending them. Their Futures complete with the batch. */
-final class CallRecorder implements InvocationHandler {
-  private record Noted(OperationModel operation, Promise<Object> answer) {
-  }
-
+/** A proxy that records the calls of a batch instead of sending them. */
+class CallRecorder implements InvocationHandler {
   private final TypeModel model;
-  private final List<Value> calls = new ArrayList<>();
-  private final List<Noted> noted = new ArrayList<>();
-  private BadArguments refused;
-  private boolean closed;
+  private final RecordedCalls calls;
 
-  CallRecorder(TypeModel model) {
+  CallRecorder(TypeModel model, RecordedCalls calls) {
     this.model = model;
+    this.calls = calls;
   }
 
   Object newProxy() {
@@ -56,17 +49,17 @@ final class CallRecorder implements InvocationHandler {
   }
 
   private Future<Object> note(OperationModel operation, Object[] arguments) {
-    if (closed) {
-      throw new IllegalStateException("the batch has been sent and takes no more calls; call the object's own proxy");
-    }
-    Promise<Object> answer = Promise.promise();
-    noted.add(new Noted(operation, answer));
+    calls.requireOpen();
     try {
-      calls.add(DictValue.of("op", operation.name(), "args", args(operation, operation.arguments(arguments))));
+      return calls.add(operation, call(operation, operation.arguments(arguments)));
     } catch (IllegalArgumentException e) {
-      refused = new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage());
+      return calls.refuse(operation, new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
-    return answer.future();
+  }
+
+  /** What the batch says of the call. @throws IllegalArgumentException if the batch cannot have it */
+  DictValue call(OperationModel operation, Arguments arguments) {
+    return DictValue.of("op", operation.name(), "args", args(operation, arguments));
   }
 
   /** By position, or by name when one is left out. */
@@ -80,54 +73,5 @@ final class CallRecorder implements InvocationHandler {
       }
     }
     return list.size() == arguments.size() ? new ListValue(list) : new DictValue(named);
-  }
-
-  /** Ends the recording. @throws BadArguments if an argument could not be converted */
-  ListValue close() {
-    closed = true;
-    if (refused != null) {
-      throw refused;
-    }
-    return new ListValue(calls);
-  }
-
-  /** Converts the results. Throws {@link IllegalArgumentException} saying which of them does not fit. */
-  List<Object> convert(Value results) {
-    List<Object> objects = new ArrayList<>(noted.size());
-    for (int i = 0; i < noted.size(); i++) {
-      OperationModel operation = noted.get(i).operation();
-      try {
-        objects.add(operation.converter().apply(((ListValue) results).items().get(i)));
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException("call " + (i + 1) + " of " + noted.size() + ", '" + operation.name() + "': "
-            + e.getMessage());
-      }
-    }
-    return objects;
-  }
-
-  /**
-   * Answers the calls.
-   *
-   * @param answer the results, converted or not
-   * @return the results, converted
-   */
-  @SuppressWarnings("unchecked") // what convert returned
-  List<Object> complete(Object answer) {
-    List<Object> objects;
-    try {
-      objects = answer instanceof Value results ? convert(results) : (List<Object>) answer;
-    } catch (IllegalArgumentException e) {
-      throw new Failed("TypeError", "the batch has run, but " + e.getMessage() + ". The results are in arguments() of "
-          + "this exception. Use a class that fits, or Value", List.of(answer), "");
-    }
-    for (int i = 0; i < noted.size(); i++) {
-      noted.get(i).answer().complete(objects.get(i));
-    }
-    return objects;
-  }
-
-  void fail(Throwable failure) {
-    noted.forEach(each -> each.answer().tryFail(failure));
   }
 }

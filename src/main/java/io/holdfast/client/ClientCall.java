@@ -2,11 +2,12 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
-import io.vertx.core.Promise;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * A call of a Java program. Its answer completes a promise on the caller's own context.
@@ -15,24 +16,67 @@ import java.util.function.Function;
  * JVM asks before it removes anything ({@link #refusalOf}); any other object is told to put back what it removed.
  */
 final class ClientCall extends Call {
-  private final SharedObjects client;
-  private final CancelSignal signal;
-  private final Function<Value, ?> converter;
-  private final Promise<Object> promise;
+  private final CallMaker calls;
+  private final CallRequest request;
+  private final boolean knowsOfLoss;
   private Object converted;
+  private Consumer<Runnable> confirmation; // null if the host does not wait for one
+  private boolean repeated;
+
+  /** @param knowsOfLoss whether the program could know, when it made the call, that its session was lost */
+  ClientCall(CallData data, CallMaker calls, CallRequest request, boolean knowsOfLoss) {
+    super(data);
+    this.knowsOfLoss = knowsOfLoss;
+    this.calls = calls;
+    this.request = request;
+  }
+
+  CallRequest request() {
+    return request;
+  }
+
+  boolean knowsOfLoss() {
+    return knowsOfLoss;
+  }
+
+  /** What to send if the call has waited here: the floor has risen since, and hosts keep few answers above it. */
+  CallData presentData() {
+    CallData data = data();
+    return !caller().repeatable() ? data : new CallData(data.target(), data.operation(), data.arguments(),
+        calls.numbers().present(caller()), data.deadlineMs(), data.guard(), data.origin(), data.trace());
+  }
+
+  /** Makes it in the present session: it was never sent in its own, which was lost. */
+  void makeAgain() {
+    calls.makeAgain(this);
+  }
 
   /**
-   * @param signal what may cancel it; null for nothing
-   * @param converter makes what the caller takes of the result, or throws IllegalArgumentException with the reason;
-   *     null when whoever waits for the promise converts the value, or wants it as it is
+   * The host keeps what the call removed until it is told that the program has it.
+   *
+   * @param received tells it, then runs what it is given
    */
-  ClientCall(CallData data, SharedObjects client, CancelSignal signal, Function<Value, ?> converter,
-      Promise<Object> promise) {
-    super(data);
-    this.client = client;
-    this.signal = signal;
-    this.converter = converter;
-    this.promise = promise;
+  void confirmWith(Consumer<Runnable> received) {
+    confirmation = received;
+  }
+
+  /** It was sent to its object before, and the answer was lost. */
+  void repeated() {
+    repeated = true;
+  }
+
+  /**
+   * Tells the program that the deadline has passed.
+   *
+   * @return whether the call goes on, because it must be done, or because a late answer may contain what must go back
+   */
+  boolean outlivesItsDeadline(boolean sent) {
+    boolean goesOn = request.persists() || sent && caller().repeatable();
+    if (goesOn) {
+      request.fail(new Unknown(this + " was not answered before its deadline; "
+          + (request.persists() ? "it goes on until the host has it or the session has ended" : "it may have run")));
+    }
+    return goesOn;
   }
 
   @Override
@@ -43,9 +87,9 @@ final class ClientCall extends Call {
 
   /** Converts the result. @return why the caller's class cannot hold it; null when it can */
   private String misfit(Value result) {
-    if (converter != null) {
+    if (request.converter() != null) {
       try {
-        converted = converter.apply(result);
+        converted = request.converter().apply(result);
       } catch (IllegalArgumentException e) {
         return e.getMessage();
       }
@@ -59,30 +103,58 @@ final class ClientCall extends Call {
 
   @Override
   protected void answered(Value result, HoldfastException failure) {
-    client.lostHolds().tellOverdue();
-    if (signal != null) {
-      signal.remove(this);
+    calls.lostHolds().tellOverdue();
+    if (request.terms().cancel() != null) {
+      request.terms().cancel().remove(this);
     }
     String misfit = failure == null && converted == null ? misfit(result) : null;
-    if (misfit != null && caller().repeatable()) {
-      client.putBack(this).onComplete(done -> {
-        boolean isBack = done.succeeded() && done.result();
-        complete(result, isBack ? hadNoEffect(misfit) : null);
-      });
-    } else {
-      complete(result, failure);
+    if (misfit != null && operation().equals("batch")) { // what else it changed stays, so the program must get this
+      misfit = null;
     }
+    if (misfit == null && confirmation != null && request.promise().future().isComplete()) {
+      misfit = "nobody waits for it any more";
+    }
+    if (misfit != null && caller().repeatable()) {
+      String why = misfit;
+      calls.putBack(this).onComplete(done -> {
+        boolean endsWithSession = done.failed() && !(done.cause() instanceof ObjectGone);
+        boolean isBack = endsWithSession ? confirmation != null : done.succeeded() && done.result();
+        if (isBack) {
+          complete(result, hadNoEffect(why));
+        } else {
+          give(result);
+        }
+      });
+    } else if (failure == null) {
+      give(result);
+    } else {
+      complete(null, failure instanceof ObjectGone gone ? whatItMeans(gone) : failure);
+    }
+  }
+
+  private void give(Value result) {
+    if (confirmation == null) {
+      complete(result, null);
+    } else {
+      confirmation.accept(() -> complete(result, null));
+    }
+  }
+
+  /** An object that ended after the call was first sent may have run it. */
+  private HoldfastException whatItMeans(ObjectGone gone) {
+    return repeated && (!request.waits() || Reference.cameLate(gone)) ? new Unknown(this
+        + " may have run: its answer was lost, and now its object is gone: " + gone.getMessage()) : gone;
   }
 
   /** With a result that does not fit, whoever converts it fails with an exception that holds it. */
   private void complete(Value result, HoldfastException failure) {
     if (caller().repeatable()) {
-      client.numbers().answered(caller().callId()); // not earlier: the object still knows what it removed
+      calls.answered(this); // not earlier: the object still knows what it removed
     }
-    if (failure != null) {
-      promise.fail(failure);
-    } else {
-      promise.complete(converted == null ? result : converted);
+    if (failure == null) {
+      request.promise().tryComplete(converted == null ? result : converted);
+    } else if (!calls.goesOn(this, failure)) {
+      request.fail(failure);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.types.Grant;
+import io.holdfast.types.HoldEnd;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -15,7 +16,11 @@ final class HoldWatch {
   private final LostHolds lostHolds;
   // the latest hold
   private long token;
+  private String session;
   private long untilMs = LostHolds.NEVER;
+  // the latest that was lost, as the host or this process's clock said
+  private long lostToken;
+  private HoldEnd lostHow;
 
   HoldWatch(LostHolds lostHolds) {
     this.lostHolds = lostHolds;
@@ -27,33 +32,74 @@ final class HoldWatch {
    * @param promise completed with its result, on the caller's context
    */
   Future<Object> lost(long held, Supplier<Future<Object>> call, Promise<Object> promise) {
-    return lostHolds.add(this, held, promise, call);
+    return lostHolds.add(this, held, promise, call).onSuccess(end -> {
+      if (end instanceof Optional<?> how && how.isPresent() && how.get() != HoldEnd.RELEASED) {
+        wasLost(held, (HoldEnd) how.get());
+      }
+    });
+  }
+
+  private synchronized void wasLost(long held, HoldEnd how) {
+    lostToken = held;
+    lostHow = how;
+  }
+
+  /** Makes a call of {@code token}: who acquires without a lease learns the token in this way. */
+  Future<Object> token(Supplier<Future<Object>> call) {
+    String asked = lostHolds.session();
+    return call.get().onSuccess(answer -> {
+      if (answer instanceof Optional<?> held && held.isPresent()) {
+        holds((Long) held.get(), asked);
+      }
+    });
+  }
+
+  private synchronized void holds(long held, String inSession) {
+    if (held != token) {
+      token = held;
+      untilMs = LostHolds.NEVER;
+    }
+    session = inSession;
+  }
+
+  /** How the hold with that token was lost; null as far as this client knows that it was not. */
+  synchronized HoldEnd loss(long held) {
+    if (held == lostToken) {
+      return lostHow;
+    } else if (held != token) {
+      return null;
+    } else if (lostHolds.nowMs() >= untilMs) {
+      return HoldEnd.EXPIRED;
+    }
+    return lostHolds.mayHaveEnded(session) ? HoldEnd.SESSION_ENDED : null;
   }
 
   /** Makes any other call, or a batch, and learns from what it grants. */
   <T> Future<T> call(Supplier<Future<T>> call) {
     long sentMs = lostHolds.nowMs();
+    String sentIn = lostHolds.session();
     return call.get().map(result -> {
-      learn(result, sentMs);
+      learn(result, sentMs, sentIn);
       return result;
     });
   }
 
-  private void learn(Object result, long sentMs) {
+  private void learn(Object result, long sentMs, String sentIn) {
     if (result instanceof Grant grant) {
-      granted(grant, sentMs);
+      granted(grant, sentMs, sentIn);
     } else if (result instanceof Optional<?> perhaps) {
-      perhaps.ifPresent(present -> learn(present, sentMs));
+      perhaps.ifPresent(present -> learn(present, sentMs, sentIn));
     } else if (result instanceof List<?> ofBatch) {
-      ofBatch.forEach(each -> learn(each, sentMs));
+      ofBatch.forEach(each -> learn(each, sentMs, sentIn));
     }
   }
 
-  private synchronized void granted(Grant grant, long sentMs) {
+  private synchronized void granted(Grant grant, long sentMs, String sentIn) {
     long until = grant.leaseMs() == 0 ? LostHolds.NEVER
         : sentMs + SessionLife.surely(grant.waitedMs() + grant.leaseMs());
     untilMs = grant.token() == token ? Math.max(untilMs, until) : until;
     token = grant.token();
+    session = sentIn;
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.ClientInfo;
 import io.holdfast.host.Host;
 import io.holdfast.host.Session;
@@ -10,11 +10,17 @@ import io.vertx.core.Future;
 /** Hands calls to the host of this JVM by reference, without the event bus. */
 final class LocalPath implements CallPath, Session.Attachment {
   private final Host host;
-  private final Session session;
+  private volatile Session session;
+  private volatile Runnable doubted = () -> { };
+  private volatile boolean closed;
 
   LocalPath(Host host) {
     this.host = host;
-    this.session = host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), this);
+    session = open();
+  }
+
+  private Session open() {
+    return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), this);
   }
 
   @Override
@@ -38,6 +44,17 @@ final class LocalPath implements CallPath, Session.Attachment {
   }
 
   @Override
+  public boolean mayHaveEnded(String id) {
+    Session present = session;
+    return present.hasEnded() || !present.id().equals(id);
+  }
+
+  @Override
+  public void onDoubt(Runnable handler) {
+    doubted = handler;
+  }
+
+  @Override
   public void call(Call call) {
     session.heard();
     host.router().call(call);
@@ -48,18 +65,23 @@ final class LocalPath implements CallPath, Session.Attachment {
     return Future.succeededFuture(new LocalPath(host));
   }
 
+  /** The session has ended, as when this node was cut off from its cluster for too long. Later calls have the next. */
   @Override
   public Future<Void> displaced() {
-    throw new IllegalStateException("a local client's session is never resumed");
-  }
-
-  @Override
-  public void ended(Denied why) {
-    // its next call says so
+    doubted.run();
+    if (!closed) {
+      try {
+        session = open();
+      } catch (TooLarge full) {
+        // the calls are refused
+      }
+    }
+    return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> close() {
+    closed = true;
     host.sessions().end(session);
     return Future.succeededFuture();
   }

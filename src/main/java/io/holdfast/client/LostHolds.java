@@ -59,6 +59,14 @@ final class LostHolds {
     return path.nowMs();
   }
 
+  String session() {
+    return path.session();
+  }
+
+  boolean mayHaveEnded(String session) {
+    return path.mayHaveEnded(session);
+  }
+
   /**
    * Makes a call of {@code lost}.
    *

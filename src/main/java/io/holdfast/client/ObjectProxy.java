@@ -13,9 +13,9 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The handler of a typed proxy. Each is a lock holder of its own and is bound to one incarnation of its object. */
+/** The handler of a typed proxy. Each is a lock holder of its own. */
 final class ObjectProxy implements InvocationHandler {
-  private final SharedObjects objects;
+  private final CallMaker calls;
   private final TypeModel model;
   private final Reference reference;
   private final Caller holder;
@@ -26,9 +26,9 @@ final class ObjectProxy implements InvocationHandler {
    * @param holder whom locks belong to: a caller without a number
    * @param hold what that holder has; null for objects that nobody holds
    */
-  ObjectProxy(SharedObjects objects, TypeModel model, Reference reference, Caller holder, HoldWatch hold,
+  ObjectProxy(CallMaker calls, TypeModel model, Reference reference, Caller holder, HoldWatch hold,
       CallTerms terms) {
-    this.objects = objects;
+    this.calls = calls;
     this.model = model;
     this.reference = reference;
     this.holder = holder;
@@ -50,14 +50,18 @@ final class ObjectProxy implements InvocationHandler {
   }
 
   ObjectProxy with(CallTerms other) {
-    return new ObjectProxy(objects, model, reference, holder, hold, other);
+    return new ObjectProxy(calls, model, reference, holder, hold, other);
+  }
+
+  ObjectProxy pinned() {
+    return new ObjectProxy(calls, model, reference.pinned(), holder, hold, terms);
   }
 
   /** Sends the recorded calls as one, with the proxy's holder, deadline and guard. */
-  Future<List<Object>> batch(CallRecorder recorder) {
-    Arguments calls = Arguments.positional(recorder.close());
-    Supplier<Future<List<Object>>> call = () -> objects.call(reference, "batch", calls, holder, terms, Wait.none(),
-        recorder::convert).map(recorder::complete);
+  Future<List<Object>> batch(RecordedCalls batch) {
+    Arguments recorded = Arguments.positional(batch.close());
+    Supplier<Future<List<Object>>> call = () -> calls.call(reference, "batch", recorded, holder, terms, Wait.none(),
+        false, batch::convert).map(batch::complete);
     return hold == null ? call.get() : hold.call(call);
   }
 
@@ -71,6 +75,11 @@ final class ObjectProxy implements InvocationHandler {
 
   CallTerms terms() {
     return terms;
+  }
+
+  /** Null for objects that nobody holds. */
+  HoldWatch hold() {
+    return hold;
   }
 
   /**
@@ -96,25 +105,27 @@ final class ObjectProxy implements InvocationHandler {
 
   private Future<?> call(OperationModel operation, Object[] arguments) {
     Arguments values;
+    int wait = operation.waitParameter();
+    if (wait >= 0 && arguments[wait] == null) {
+      return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": '"
+          + operation.parameters().get(wait).name() + "' is null; to wait for ever, pass Wait.forever()"));
+    }
     try {
       values = operation.arguments(arguments);
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
-    Supplier<Future<Object>> call = () -> objects.call(reference, operation.name(), values, holder, terms,
-        waitOf(operation.waitParameter(), arguments), operation.answersWithData() ? operation.converter() : null)
-        .map(operation.resultReader());
+    boolean releases = hold != null && operation.name().startsWith("release");
+    Supplier<Future<Object>> call = () -> calls.call(reference, operation.name(), values, holder, terms,
+        wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
+        operation.answersWithData() ? operation.converter() : null).map(operation.resultReader());
     if (hold == null) {
       return call.get();
     }
-    return operation.name().equals("lost") ? hold.lost((Long) arguments[0], call, objects.promise()) : hold.call(call);
-  }
-
-  /** How long the call may wait. The default deadline starts after this time. */
-  private static Wait waitOf(int parameter, Object[] arguments) {
-    if (parameter < 0) {
-      return Wait.none();
-    }
-    return arguments[parameter] == null ? Wait.forever() : (Wait) arguments[parameter];
+    return switch (operation.name()) {
+      case "lost" -> hold.lost((Long) arguments[0], call, calls.promise());
+      case "token" -> hold.token(call);
+      default -> hold.call(call);
+    };
   }
 }

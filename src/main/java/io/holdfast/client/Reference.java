@@ -1,29 +1,66 @@
 package io.holdfast.client;
 
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.CallTarget;
 import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The object that a proxy means. Calls wait here until it is found, and a later call never overtakes a waiting one.
  * When it cannot be found, the waiting calls fail and the next call searches again. Thread-safe.
+ *
+ * <p>A reference by name means the name: when its object is gone, {@link #renew} finds or makes the next one. Any other
+ * means one object for ever.
  */
 final class Reference {
+  /** The order of a call that was not sent yet: behind all that were. */
+  static final long LAST = Long.MAX_VALUE;
+
+  /** What hosts say to a call that came after the end of its object. */
+  private static final Pattern CAME_LATE = Pattern.compile("this reference means an earlier object .*"
+      + "|.*' is gone; ask for the name again .*|.*' was lost with its node, .*", Pattern.DOTALL);
+
+  private record WaitingCall(long order, Consumer<Future<RefValue>> send) {
+  }
+
   private final Supplier<Future<RefValue>> search;
+  private final boolean byName;
   private volatile Future<RefValue> found;
   private volatile CallTarget target;
 
   // guarded by this
-  private List<Consumer<Future<RefValue>>> waiting = new ArrayList<>(0);
+  private List<WaitingCall> waiting = new ArrayList<>(0);
   private boolean searching = true;
 
-  Reference(Supplier<Future<RefValue>> search) {
+  private Reference(Supplier<Future<RefValue>> search, boolean byName) {
     this.search = search;
+    this.byName = byName;
     search();
+  }
+
+  /** @param search finds the object that has the name now, or makes it */
+  static Reference byName(Supplier<Future<RefValue>> search) {
+    return new Reference(search, true);
+  }
+
+  /** @param search finds the object; runs again if it fails, and never after it has succeeded */
+  static Reference toOneObject(Supplier<Future<RefValue>> search) {
+    return new Reference(search, false);
+  }
+
+  /** A reference to the object that this one means now, or finds next. */
+  Reference pinned() {
+    return toOneObject(() -> {
+      Promise<RefValue> present = Promise.promise();
+      await(LAST, result -> result.onComplete(present));
+      return present.future();
+    });
   }
 
   private void search() {
@@ -42,26 +79,53 @@ final class Reference {
     return target;
   }
 
-  /** Runs the call when the object has been found, or cannot be. */
-  void await(Consumer<Future<RefValue>> call) {
+  /** Whether another object can take the place of one that is gone. */
+  boolean isByName() {
+    return byName;
+  }
+
+  /** Whether the object had ended before the call came. Otherwise the call may have waited in it. */
+  static boolean cameLate(ObjectGone answer) {
+    return CAME_LATE.matcher(answer.getMessage()).matches();
+  }
+
+  /** That object is gone: has the next one found before the next call is sent, unless that has happened. */
+  synchronized void renew(CallTarget gone) {
+    if (gone.equals(target)) {
+      target = null;
+    }
+  }
+
+  /**
+   * Runs the call when the object has been found, or cannot be.
+   *
+   * @param order the call's number if it was sent before, so that it keeps its place; otherwise {@link #LAST}
+   */
+  void await(long order, Consumer<Future<RefValue>> call) {
+    boolean isFound;
     synchronized (this) {
-      if (target == null) {
-        waiting.add(call);
+      isFound = target != null;
+      if (!isFound) {
+        int place = waiting.size();
+        while (place > 0 && waiting.get(place - 1).order > order) {
+          place--;
+        }
+        waiting.add(place, new WaitingCall(order, call));
         if (searching) {
           return;
         }
         searching = true;
       }
     }
-    if (target == null) {
-      search();
-    } else {
+    if (isFound) {
       call.accept(found);
+    } else {
+      search();
     }
   }
 
   private void settle(Future<RefValue> result) {
-    List<Consumer<Future<RefValue>>> next;
+    List<WaitingCall> next;
     do {
       synchronized (this) {
         next = waiting;
@@ -71,7 +135,7 @@ final class Reference {
           searching = false;
         }
       }
-      next.forEach(call -> call.accept(result));
+      next.forEach(call -> call.send.accept(result));
     } while (result.succeeded() && !next.isEmpty());
   }
 

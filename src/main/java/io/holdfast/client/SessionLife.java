@@ -46,7 +46,12 @@ final class SessionLife {
 
   /** Whether the host may have ended the session by then. Never true without a lease: such a session ends unseen. */
   boolean mayHaveEnded(long ms) {
-    return leaseMs > 0 && ms - provedMs >= surely(leaseMs);
+    return leaseMs > 0 && silentFor(ms) >= surely(leaseMs);
+  }
+
+  /** How long the host has answered nothing by then. */
+  long silentFor(long ms) {
+    return ms - provedMs;
   }
 
   /** How often to look whether it may have ended. */

@@ -7,7 +7,6 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
@@ -16,10 +15,8 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
-import io.holdfast.object.Clock;
-import io.holdfast.types.BuiltInProxies;
 import io.holdfast.types.HoldOperations;
-import io.holdfast.value.BoolValue;
+import io.holdfast.types.ProxiesWithOptions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -27,18 +24,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A client: it finds or makes shared objects and gives you typed proxies for them. Begin here.
@@ -56,6 +54,9 @@ import java.util.function.Supplier;
  * of another JVM. The methods {@code queue}, {@code dict}, {@code lock} and so on return a proxy at once; its first
  * calls wait until the object is found or made.
  *
+ * <p><b>Names.</b> A proxy that was asked for by name means the name: when its object is gone, the next call makes it
+ * again, or finds the next one. A proxy for a reference means one object; so does one that was {@link #pinned}.
+ *
  * <p><b>Threads.</b> A client and its proxies may be used from any thread. A method called on a Vert.x context
  * completes its Future on that context. Called from another thread, it completes the Future on an event loop, which
  * must not block.
@@ -72,28 +73,26 @@ import java.util.function.Supplier;
  * <p><b>Sessions.</b> A client is one session. {@link #close} releases all locks and permits that its proxies hold.
  * Each proxy is a holder of its own: two proxies of one lock exclude each other.
  */
-public final class SharedObjects implements BuiltInProxies {
+public final class SharedObjects implements ProxiesWithOptions {
   /** The default deadline of a call in milliseconds, counted from the end of its own wait. */
   public static final long DEFAULT_TIMEOUT_MS = 30_000;
 
   private final Vertx vertx;
   private final CallPath path;
-  private final CallNumbers numbers = new CallNumbers();
-  private final LostHolds lostHolds;
+  private final CallMaker calls;
   private final AtomicLong holders = new AtomicLong();
   private final Map<List<?>, TypeModel> models = new ConcurrentHashMap<>();
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
   private final Caller unnamed; // the holder of calls without a proxy
+  private final Reference hostReference = referenceTo(new RefValue("", "host", 0));
   private final HostOperations host;
 
   private SharedObjects(Vertx vertx, CallPath path) {
     this.vertx = vertx;
     this.path = path;
-    lostHolds = new LostHolds(path, this::after);
-    path.onDoubt(lostHolds::tellEnded);
+    calls = new CallMaker(vertx, path);
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
-    host = (HostOperations) proxy(TypeModel.of(HostOperations.class),
-        () -> Future.succeededFuture(new RefValue("", "host", 0)));
+    host = (HostOperations) proxy(TypeModel.of(HostOperations.class), hostReference);
   }
 
   /**
@@ -118,13 +117,13 @@ public final class SharedObjects implements BuiltInProxies {
    * Connects to the host of another JVM.
    *
    * <pre>{@code
-   * String key = Files.readString(Path.of("data/authkey")).strip(); // 'holdfast serve' writes this file
+   * Path key = Path.of("data/authkey"); // 'holdfast serve' writes this file
    * SharedObjects.connect(vertx, "localhost:7870", key).onSuccess(objects -> …);
    * }</pre>
    *
    * <p>When the connection breaks, the client connects again and repeats what was unanswered; each call runs at most
-   * once. A call fails with {@code Unknown} if it was sent and the connection stayed broken for longer than the lease
-   * of the session, 10 s.
+   * once. A call fails with {@code Unknown} if it was sent and the connection stayed broken for 30 s. If this client
+   * has acquired or leased something, that time is the lease of the session, 10 s.
    *
    * @param address {@code "host:port"} of the host's bridge; the port may be left out if it is 7870. Separate several
    *     hosts of a cluster by commas: when one is lost, the client goes on at the next
@@ -141,12 +140,24 @@ public final class SharedObjects implements BuiltInProxies {
     return connect(vertx, parsed);
   }
 
+  /**
+   * Connects to the host of another JVM as {@link #connect(Vertx, String, String)} does.
+   *
+   * @param keyFile the file with the host's shared key: {@code holdfast serve} writes it to {@code data/authkey}
+   */
+  public static Future<SharedObjects> connect(Vertx vertx, String address, Path keyFile) {
+    return vertx.executeBlocking(() -> BridgeAddress.of(address, keyFile), false)
+        .recover(e -> Future.failedFuture(new BadArguments(e.getMessage())))
+        .compose(parsed -> connect(vertx, parsed));
+  }
+
   /** Connects to the host of another JVM as {@link #connect(Vertx, String, String)} does, with TLS or as a user. */
   public static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address) {
     return BridgePath.connect(vertx, address).map(path -> over(vertx, path));
   }
 
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */
+  @ApiStatus.Internal
   public static SharedObjects over(Vertx vertx, CallPath path) {
     return new SharedObjects(vertx, path);
   }
@@ -155,7 +166,7 @@ public final class SharedObjects implements BuiltInProxies {
 
   @Override
   public <T> T object(Class<T> declaration, String name, DictValue options, Type... valueTypes) {
-    return create(declaration, Optional.of(name), options, valueTypes);
+    return create(declaration, Optional.of(given(name)), options, valueTypes);
   }
 
   /**
@@ -173,8 +184,10 @@ public final class SharedObjects implements BuiltInProxies {
           + " is not marked @SharedType, so no object can be made from it; to use an object that exists, call "
           + "existing()");
     }
+    Supplier<Future<RefValue>> search = () -> host.create(declared.value(), name, options)
+        .map(SharedObjects::reference);
     return declaration.cast(proxy(model(declaration, valueTypes),
-        () -> host.create(declared.value(), name, options).map(SharedObjects::reference)));
+        name.isPresent() ? Reference.byName(search) : Reference.toOneObject(search)));
   }
 
   /**
@@ -184,22 +197,45 @@ public final class SharedObjects implements BuiltInProxies {
    * <p>Calls fail with {@code NoSuchObject} as long as no object has that name.
    */
   public <T> T existing(Class<T> view, String name, Type... valueTypes) {
-    return view.cast(proxy(model(view, valueTypes), () -> host.find(name).map(SharedObjects::reference)));
+    return view.cast(proxy(model(view, valueTypes), named(name)));
   }
 
-  /** A typed proxy for the object that a reference means. */
+  private static String given(String name) {
+    return Objects.requireNonNull(name, "'name' is null; for an object without a name, call anonymous()");
+  }
+
+  private Reference named(String name) {
+    given(name);
+    return Reference.byName(() -> host.find(name).map(SharedObjects::reference));
+  }
+
+  /** A typed proxy for the object that a reference means, and never for another one of the same name. */
   public <T> T at(Class<T> view, RefValue reference, Type... valueTypes) {
-    return view.cast(proxy(model(view, valueTypes), () -> Future.succeededFuture(reference)));
+    return view.cast(proxy(model(view, valueTypes), referenceTo(reference)));
+  }
+
+  private static Reference referenceTo(RefValue object) {
+    return Reference.toOneObject(() -> Future.succeededFuture(object));
+  }
+
+  /**
+   * Returns a proxy for the same holder that means the present object alone. When that object is gone, calls fail with
+   * {@code ObjectGone}; those of other proxies that were asked for by name go on at the next object of the name.
+   */
+  @SuppressWarnings("unchecked") // newProxy implements the interface of the proxy it was made from
+  public <T> T pinned(T proxy) {
+    return (T) ObjectProxy.behind(proxy).pinned().newProxy();
   }
 
   private TypeModel model(Class<?> view, Type... valueTypes) {
     return models.computeIfAbsent(List.of(view, List.of(valueTypes)), key -> TypeModel.of(view, valueTypes));
   }
 
-  private Object proxy(TypeModel model, Supplier<Future<RefValue>> search) {
+  private Object proxy(TypeModel model, Reference reference) {
     Caller holder = new Caller(path.session(), "proxy-" + holders.incrementAndGet(), Call.NOT_REPEATED, 0);
-    HoldWatch hold = HoldOperations.class.isAssignableFrom(model.declaration()) ? new HoldWatch(lostHolds) : null;
-    return new ObjectProxy(this, model, new Reference(search), holder, hold, CallTerms.NONE).newProxy();
+    boolean canBeHeld = HoldOperations.class.isAssignableFrom(model.declaration());
+    HoldWatch hold = canBeHeld ? new HoldWatch(calls.lostHolds()) : null;
+    return new ObjectProxy(calls, model, reference, holder, hold, CallTerms.NONE).newProxy();
   }
 
   private static RefValue reference(HostOperations.Created created) {
@@ -210,7 +246,7 @@ public final class SharedObjects implements BuiltInProxies {
    * Returns a proxy for the same object and holder whose calls have another deadline, counted from when each is made. A
    * call that has not run by then fails with {@code Timeout} and has no effect.
    */
-  @SuppressWarnings("unchecked") // newProxy implements the interface of the proxy it was made from
+  @SuppressWarnings("unchecked") // as above
   public <T> T within(T proxy, Duration timeout) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
     return (T) handler.with(handler.terms().withTimeout(millis(timeout))).newProxy();
@@ -234,23 +270,29 @@ public final class SharedObjects implements BuiltInProxies {
    * @param lock the name of the lock
    * @param token the token that acquiring the lock gave
    */
-  @SuppressWarnings("unchecked") // as above
   public <T> T guarded(T proxy, String lock, long token) {
+    return guarded(proxy, new Guard(lock, token), null);
+  }
+
+  @SuppressWarnings("unchecked") // as above
+  private static <T> T guarded(T proxy, Guard guard, HoldWatch hold) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    return (T) handler.with(handler.terms().withGuard(new Guard(lock, token))).newProxy();
+    return (T) handler.with(handler.terms().withGuard(guard, hold)).newProxy();
   }
 
   /**
-   * As {@link #guarded(Object, String, long)}, with a proxy of the lock instead of its name.
+   * As {@link #guarded(Object, String, long)}, with the proxy that acquired the lock instead of its name. Calls also
+   * fail with {@code NotOwner}, and are not sent, once this client knows that the lock was lost.
    *
    * @throws IllegalStateException if the lock has not been found yet, and so cannot have given the token
    */
   public <T> T guarded(T proxy, Object lock, long token) {
-    Future<RefValue> found = ObjectProxy.behind(lock).reference().found();
+    ObjectProxy holder = ObjectProxy.behind(lock);
+    Future<RefValue> found = holder.reference().found();
     if (!found.succeeded()) {
       throw new IllegalStateException("the lock has not been found yet; acquire it before you use its token");
     }
-    return guarded(proxy, found.result().name(), token);
+    return guarded(proxy, new Guard(found.result().name(), token), holder.hold());
   }
 
   /**
@@ -272,21 +314,53 @@ public final class SharedObjects implements BuiltInProxies {
   @SuppressWarnings("unchecked") // as above
   public <T> Future<List<Object>> batch(T proxy, Consumer<T> calls) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    CallRecorder recorder = new CallRecorder(handler.model());
+    RecordedCalls recorded = new RecordedCalls();
     Future<List<Object>> done;
     try {
-      calls.accept((T) recorder.newProxy());
-      done = handler.batch(recorder);
+      calls.accept((T) new CallRecorder(handler.model(), recorded).newProxy());
+      done = handler.batch(recorded);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return done.onFailure(recorder::fail);
+    return done.onFailure(recorded::fail);
+  }
+
+  /**
+   * Runs up to 1,000 calls on several objects as one: either all take effect or none, and nobody sees a part of it.
+   *
+   * <pre>{@code
+   * objects.together(calls -> {
+   *   calls.must(calls.of(alice).add(-5), ">=", 0); // if there is enough
+   *   calls.of(bob).add(5);
+   *   Future<Job> job = calls.of(jobs).get();
+   *   calls.of(done).put(calls.result(job)); // moves an item
+   * });
+   * }</pre>
+   *
+   * <p>The rules are those of {@link #batch}. The objects must live on one host, and not in workers. One that was
+   * dropped meanwhile is not made again: the batch fails with {@code NoSuchObject}.
+   *
+   * @return the results in the order of the calls
+   */
+  public Future<List<Object>> together(Consumer<Together> calls) {
+    Together together = new Together();
+    Future<List<Object>> done;
+    try {
+      calls.accept(together);
+      together.requireUsed();
+      RecordedCalls recorded = together.calls();
+      done = together.close().compose(sent -> this.calls.call(hostReference, "batch", Arguments.positional(sent),
+          unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
+    } catch (BadArguments refused) {
+      done = Future.failedFuture(refused);
+    }
+    return done.onFailure(together.calls()::fail);
   }
 
   /** The reference to the object behind a proxy. References can be stored in other objects. */
   public Future<RefValue> reference(Object proxy) {
-    Promise<RefValue> promise = promise();
-    ObjectProxy.behind(proxy).reference().await(found -> found.onComplete(promise));
+    Promise<RefValue> promise = calls.promise();
+    ObjectProxy.behind(proxy).reference().await(Reference.LAST, found -> found.onComplete(promise));
     return promise.future();
   }
 
@@ -319,9 +393,9 @@ public final class SharedObjects implements BuiltInProxies {
   }
 
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
-    Promise<Object> promise = promise();
-    send(CallTarget.of(object), operation, arguments, unnamed, CallTerms.NONE, deadline, null, Origin.current(),
-        promise);
+    Promise<Object> promise = calls.promise();
+    calls.send(CallTarget.of(object), CallRequest.plain(operation, arguments, false, unnamed, deadline,
+        Origin.current(), calls.trace(operation, promise), promise));
     return promise.future().map(Value.class::cast);
   }
 
@@ -336,8 +410,8 @@ public final class SharedObjects implements BuiltInProxies {
   }
 
   /**
-   * Removes an object and frees its name. Waiting calls, and later calls through old proxies, fail with {@code
-   * ObjectGone}.
+   * Removes an object and frees its name. Calls that wait in it, and later calls through references and pinned proxies,
+   * fail with {@code ObjectGone}.
    */
   public Future<Void> drop(String object) {
     return call(object, "drop").mapEmpty();
@@ -359,49 +433,31 @@ public final class SharedObjects implements BuiltInProxies {
   // ---------------------------------------------------------------- watching
 
   /**
-   * Watches the changes of the object that has this name now. A change is reported once it is durable.
+   * Watches the changes of the object that has this name. A change is reported once it is durable. If the client finds
+   * another object of that name after an interruption, the watch goes on there: see {@link Watch#incarnation}.
    *
    * @param from the number of the first change to report; 0 starts with the present state, as a {@link WatchEvent.Gap}.
    *     To resume, pass {@link Watch#position}, and pass the reference rather than the name: the name may belong to a
    *     new object by now
    */
   public Watch watch(String name, long from) {
-    return watch(host.find(name).map(SharedObjects::reference), from);
+    return watch(named(name), from);
   }
 
   /** Watches the object behind a proxy, as {@link #watch(String, long)} does. */
   public Watch watch(Object proxy, long from) {
-    return watch(reference(proxy), from);
+    return watch(ObjectProxy.behind(proxy).reference(), from);
   }
 
-  /** Watches the object that a reference means, as {@link #watch(String, long)} does. */
+  /** Watches the object that a reference means, and no other, as {@link #watch(String, long)} does. */
   public Watch watch(RefValue object, long from) {
-    return watch(Future.succeededFuture(object), from);
+    return watch(referenceTo(object), from);
   }
 
-  private Watch watch(Future<RefValue> object, long from) {
-    Watch watch = new Watch(this, (ContextInternal) vertx.getOrCreateContext(), object, from);
+  private Watch watch(Reference object, long from) {
+    Watch watch = new Watch(calls, watches, (ContextInternal) vertx.getOrCreateContext(), object, from);
     watches.add(watch);
     return watch;
-  }
-
-  /** A call that is not numbered: when it is lost with its connection its maker makes another. */
-  Call newCall(CallTarget target, String operation, Arguments arguments, Promise<Object> promise) {
-    return new ClientCall(new CallData(target, operation, arguments,
-        new Caller(path.session(), "", Call.NOT_REPEATED, 0), Call.NO_DEADLINE, null, null), this, null, null, promise);
-  }
-
-  void send(Call call) {
-    path.call(call);
-  }
-
-  /** Whether a host that cannot be reached now may be reached later. */
-  boolean mayReconnect() {
-    return path.repeats() && !path.isClosed();
-  }
-
-  void ended(Watch watch) {
-    watches.remove(watch);
   }
 
   /**
@@ -423,89 +479,19 @@ public final class SharedObjects implements BuiltInProxies {
     return path.openAnother(leaseMs).map(another -> over(vertx, another));
   }
 
+  /** As {@link #openAnother(long)}. */
+  public Future<SharedObjects> openAnother(Duration lease) {
+    return openAnother(lease.toMillis());
+  }
+
   /** Returns true if no call of this client can succeed any more, because it or its Vert.x instance was closed. */
   public boolean isClosed() {
-    return path.isClosed() || ((VertxInternal) vertx).closeFuture().isClosed();
+    return calls.isClosed();
   }
 
   /** The id of this client's session. It changes when the session is lost and a new one begins. */
   public String session() {
     return path.session();
-  }
-
-  // ---------------------------------------------------------------- calls
-
-  /**
-   * @param converter to what the caller takes, for {@link ClientCall}
-   * @return a value, or what the converter made of it
-   */
-  Future<Object> call(Reference reference, String operation, Arguments arguments, Caller holder, CallTerms terms,
-      Wait wait, Function<Value, ?> converter) {
-    Promise<Object> promise = promise();
-    long deadline = deadline(terms, wait);
-    CallTarget target = reference.target();
-    Origin origin = Origin.current();
-    if (target != null) {
-      send(target, operation, arguments, holder, terms, deadline, converter, origin, promise);
-    } else {
-      reference.await(found -> {
-        if (found.succeeded()) {
-          send(Reference.target(found.result()), operation, arguments, holder, terms, deadline, converter, origin,
-              promise);
-        } else {
-          promise.fail(HoldfastException.ofCallNotMade(found.cause()));
-        }
-      });
-    }
-    return promise.future();
-  }
-
-  /** Completes on the caller's context, or, if the caller has none, on the thread that brings the answer. */
-  <T> Promise<T> promise() {
-    ContextInternal context = (ContextInternal) Vertx.currentContext();
-    return context != null && context.owner() == vertx ? context.promise() : Promise.promise();
-  }
-
-  private void send(CallTarget target, String operation, Arguments arguments, Caller holder, CallTerms terms,
-      long deadline, Function<Value, ?> converter, Origin origin, Promise<Object> promise) {
-    Caller caller = path.repeats() // its session may be another by now
-        ? numbers.next(path.session(), holder.holder()) : holder;
-    ClientCall call = new ClientCall(new CallData(target, operation, arguments, caller, deadline, terms.guard(),
-        origin), this, terms.cancel(), converter, promise);
-    if (terms.cancel() != null) {
-      terms.cancel().add(call);
-    }
-    lostHolds.tellOverdue();
-    path.call(call);
-  }
-
-  LostHolds lostHolds() {
-    return lostHolds;
-  }
-
-  CallNumbers numbers() {
-    return numbers;
-  }
-
-  /** Tells the object that the result of a call cannot be used. @return whether it has back what the call removed */
-  Future<Boolean> putBack(ClientCall unused) {
-    Promise<Object> promise = Promise.promise();
-    send(unused.target(), "put_back", Arguments.positional(Value.of(unused.caller().callId())), unused.caller(),
-        CallTerms.NONE, Call.deadlineAfter(path.nowMs(), DEFAULT_TIMEOUT_MS), null, null, promise);
-    return promise.future().map(BoolValue.TRUE::equals);
-  }
-
-  private long deadline(CallTerms terms, Wait wait) {
-    if (terms.timeoutMs() != CallTerms.DEFAULT_TIMEOUT) {
-      return Call.deadlineAfter(path.nowMs(), terms.timeoutMs());
-    }
-    return wait.isForever() ? Call.NO_DEADLINE
-        : Call.deadlineAfter(Call.deadlineAfter(path.nowMs(), DEFAULT_TIMEOUT_MS), wait.millis());
-  }
-
-  private Clock.Timer after(long delayMs, Runnable action) {
-    long timer = vertx.setTimer(Math.max(1, delayMs), fired -> action.run());
-    return () -> vertx.cancelTimer(timer);
   }
 
   private static long millis(Duration timeout) {

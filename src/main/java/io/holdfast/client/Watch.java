@@ -4,6 +4,7 @@ import io.holdfast.client.WatchEvent.Changed;
 import io.holdfast.client.WatchEvent.Fact;
 import io.holdfast.client.WatchEvent.Gap;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
@@ -12,7 +13,6 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A stream of the changes of one object, made by {@link SharedObjects#watch}.
@@ -37,6 +38,10 @@ import java.util.Optional;
  * memory here or at the host. A handler that is too slow for the history that the host keeps gets a {@link Gap}. When a
  * connection breaks, the watch continues after the next one is made; it neither skips nor repeats a change. When the
  * object is dropped or cannot be watched, the watch calls the exception handler with the reason, then the end handler.
+ *
+ * <p>A watch that was asked for by name, or with a proxy that was, may find after an interruption that the object is
+ * gone, for example because its host was restarted without a journal. Then it goes on at the next object of the name:
+ * {@link #incarnation} changes, and the next event is a {@link Gap} with the new object's state.
  *
  * <p>Handlers run on the context on which the watch was made; if there was none, on an event loop. The methods may be
  * called from any thread.
@@ -54,11 +59,13 @@ public final class Watch implements ReadStream<WatchEvent> {
   private static final StringValue NEXT = new StringValue("next");
   private static final StringValue INCARNATION = new StringValue("incarnation");
 
-  private final SharedObjects objects;
+  private final CallMaker calls;
+  private final Set<Watch> open; // those of the client
   private final ContextInternal context;
-  private final Future<RefValue> object;
+  private final Reference object;
   private volatile long position;
   private volatile long incarnation;
+  private volatile boolean closing; // what fails from now on is no news
 
   // on the context
   private final ArrayDeque<WatchEvent> events = new ArrayDeque<>();
@@ -68,13 +75,16 @@ public final class Watch implements ReadStream<WatchEvent> {
   private long demand = Long.MAX_VALUE;
   private long next;
   private Call asking; // null while nothing is asked
+  private CallTarget target; // null until the object is found
+  private boolean finding;
   private boolean telling;
   private boolean waitsToRetry;
   private long retryMs = FIRST_RETRY_MS;
   private boolean ended;
 
-  Watch(SharedObjects objects, ContextInternal context, Future<RefValue> object, long from) {
-    this.objects = objects;
+  Watch(CallMaker calls, Set<Watch> open, ContextInternal context, Reference object, long from) {
+    this.calls = calls;
+    this.open = open;
     this.context = context;
     this.object = object;
     position = from;
@@ -86,13 +96,14 @@ public final class Watch implements ReadStream<WatchEvent> {
     return position;
   }
 
-  /** The incarnation of the watched object; 0 until the first event. */
+  /** The incarnation of the object that the latest event is about; 0 until the first event. */
   public long incarnation() {
     return incarnation;
   }
 
   /** Ends the watch. The end handler is called, then no handler again. */
   public Future<Void> close() {
+    closing = true;
     Promise<Void> closed = Promise.promise();
     run(() -> {
       end(null);
@@ -177,17 +188,13 @@ public final class Watch implements ReadStream<WatchEvent> {
   }
 
   private void ask() {
-    if (!object.isComplete()) {
-      object.onComplete(found -> run(this::tell));
+    if (target == null) {
+      find();
       return;
     }
-    if (object.failed()) {
-      end(object.cause());
-      return;
-    }
-    CallTarget target = Reference.target(object.result());
+    CallTarget asked = target;
     Promise<Object> promise = context.promise();
-    Call call = objects.newCall(target, "facts", Arguments.positional(Value.of(next),
+    Call call = calls.newCall(asked, "facts", Arguments.positional(Value.of(next),
         Value.of(Math.min(demand, MOST_AT_A_TIME)), Value.of(WAIT_MS)), promise);
     asking = call;
     promise.future().onComplete(done -> {
@@ -196,11 +203,27 @@ public final class Watch implements ReadStream<WatchEvent> {
         if (done.succeeded()) {
           answered(done.result());
         } else {
-          failed(done.cause());
+          failed(done.cause(), asked);
         }
       }
     });
-    objects.send(call);
+    calls.send(call);
+  }
+
+  private void find() {
+    if (finding) {
+      return;
+    }
+    finding = true;
+    object.await(Reference.LAST, found -> run(() -> {
+      finding = false;
+      if (found.succeeded()) {
+        target = Reference.target(found.result());
+        tell();
+      } else {
+        failed(found.cause());
+      }
+    }));
   }
 
   private void answered(Object answer) {
@@ -251,10 +274,21 @@ public final class Watch implements ReadStream<WatchEvent> {
 
   // ---------------------------------------------------------------- ends
 
+  private void failed(Throwable failure, CallTarget asked) {
+    if (failure instanceof ObjectGone gone && object.isByName() && Reference.cameLate(gone)) {
+      object.renew(asked);
+      target = null;
+      next = 0;
+      tell();
+    } else {
+      failed(failure);
+    }
+  }
+
   private void failed(Throwable failure) {
     boolean passing = failure instanceof Unavailable || failure instanceof Unknown
         || failure instanceof HoldfastException.Timeout;
-    if (!passing || !objects.mayReconnect()) {
+    if (!passing || !calls.mayReconnect()) {
       end(failure);
       return;
     }
@@ -273,14 +307,14 @@ public final class Watch implements ReadStream<WatchEvent> {
       return;
     }
     ended = true;
-    objects.ended(this);
+    open.remove(this);
     events.clear();
     if (asking != null) {
       Call call = asking;
       asking = null;
       call.cancel();
     }
-    if (failure != null && exceptionHandler != null) {
+    if (failure != null && !closing && exceptionHandler != null) {
       context.dispatch(failure, exceptionHandler);
     }
     if (endHandler != null) {

@@ -1,5 +1,7 @@
 package io.holdfast.connection;
 
+import java.time.Duration;
+
 /**
  * The key and the limits of connections. Listeners and connections copy them, so later changes have no effect. Not
  * thread-safe.
@@ -69,6 +71,11 @@ public final class ConnectionOptions {
   public ConnectionOptions setHandshakeMs(long ms) {
     handshakeMs = positive("handshakeMs", ms);
     return this;
+  }
+
+  /** As {@link #setHandshakeMs}. */
+  public ConnectionOptions setHandshake(Duration most) {
+    return setHandshakeMs(most.toMillis());
   }
 
   private static long positive(String name, long value) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Factorises 999 odd numbers in jobs of 43, through a job queue and a result queue. It starts its own host and python
@@ -27,6 +28,7 @@ import java.util.Set;
  *
  * <p>All mutable fields belong to one context.
  */
+@ApiStatus.Internal
 public final class Demo {
   static final String JOBS = "factor_jobs";
   static final String REPORTS = "factor_reports";

@@ -4,16 +4,28 @@ import io.holdfast.access.Decision;
 import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Lets those calls of users pass that their permissions allow, before they are sent on their way. Calls of everybody
@@ -33,14 +45,70 @@ final class AccessFilter {
   }
 
   void call(Call call, Principal user) {
-    String name = call.target().name();
     Session session = call.caller().session() == null ? null : sessions.find(call.caller().session());
-    if (name.isEmpty()) {
+    if (call.target().name().isEmpty()) {
       router.call(call, new UserService(host.of(call), user, session));
       return;
     }
+    List<ObjectCall> later;
+    try {
+      if (call.operation().equals(JointTurn.OPERATION)) {
+        batch(call, user, session);
+        return;
+      }
+      later = host.callsIn(call);
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+      return;
+    }
+    if (later.isEmpty()) {
+      pass(call, user, session, router::call);
+    } else {
+      Future.all(later.stream().map(one -> mayMake(one, call, user, session)).toList())
+          .onSuccess(all -> pass(call, user, session, router::call)).onFailure(e -> call.fail((HoldfastException) e));
+    }
+  }
+
+  /** A batch over several objects may be made by whoever may make each of its calls, whatever their arguments. */
+  private void batch(Call call, Principal user, Session session) {
+    Future.all(JointTurn.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session)).toList())
+        .onSuccess(calls -> router.call(Router.inPlaceOf(call, call.data().asking(call.target(), call.operation(),
+            JointTurn.arguments(calls.list())))))
+        .onFailure(e -> call.fail((HoldfastException) e));
+  }
+
+  /** @return the call for the object that was looked at alone */
+  private Future<BatchedCall> permitted(BatchedCall one, Call batch, Principal user, Session session) {
+    PromisedCall call = new PromisedCall(new CallData(new CallTarget(one.object(),
+        one.incarnation().orElse(CallTarget.ANY)), one.op(), Arguments.none(), batch.caller(), Call.NO_DEADLINE,
+        batch.guard(), null));
+    if (host.plansCalls(one.op())) {
+      call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
+          + "because it plans calls; make it alone"));
+    } else {
+      pass(call, user, session, allowed -> allowed.succeed(Value.of(allowed.target().incarnation())));
+    }
+    return call.answer().map(life -> one.at(((IntValue) life).value()));
+  }
+
+  /** A call that an object is asked to make later. @return fails as it would if the user made it now */
+  private Future<Value> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
+    PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
+        asked.caller());
+    if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION) || !host.callsIn(call).isEmpty()) {
+      call.fail(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only calls of "
+          + "objects, and none that plan others"));
+    } else {
+      pass(call, user, session, allowed -> allowed.succeed(Value.none()));
+    }
+    return call.answer();
+  }
+
+  /** @param next gets the call if the user may make it */
+  private void pass(Call call, Principal user, Session session, Consumer<Call> next) {
+    String name = call.target().name();
     if (session != null && session.hasMade(name)) {
-      router.call(call);
+      next.accept(call);
       return;
     }
     Set<String> operations;
@@ -60,35 +128,36 @@ final class AccessFilter {
       dependsOnCall |= decision == Decision.DEPENDS_ON_CALL;
     }
     if (dependsOnCall) {
-      callIfDetailsAllow(call, user, operations);
+      passIfDetailsAllow(call, user, operations, next);
     } else {
-      router.call(call);
+      next.accept(call);
     }
   }
 
   /** What the call does. A batch does what is in it, and may be made by whoever may do all of that. */
   private static Set<String> operations(Call call) {
-    Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.operationsOfBatch(call.arguments())
-        : Set.of();
+    Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.callsOfBatch(call.arguments()).stream()
+        .map(ObjectOperations.BatchCall::op).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
     return ofBatch.isEmpty() ? Set.of(call.operation()) : ofBatch;
   }
 
-  private void callIfDetailsAllow(Call call, Principal user, Set<String> operations) {
+  private void passIfDetailsAllow(Call call, Principal user, Set<String> operations, Consumer<Call> next) {
     String name = call.target().name();
     ObjectVerticle local = objects.running(name);
     if (local != null) {
       TypeModel model = local.runtime().type().model();
-      callIfAllowed(call, user, operations, local.runtime().type().name(), model, local.runtime().incarnation());
+      passIfAllowed(call, user, operations, local.runtime().type().name(), model, local.runtime().incarnation(),
+          next);
       return;
     }
-    host.find(name).onSuccess(found -> callIfAllowed(call, user, operations, found.type(),
-        host.model(found.type()), found.incarnation()))
+    host.find(name).onSuccess(found -> passIfAllowed(call, user, operations, found.type(),
+        host.model(found.type()), found.incarnation(), next))
         .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
   }
 
   /** @param model null when this node does not know the type: then nothing is known to read but what always does */
-  private void callIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
-      long incarnation) {
+  private void passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
+      long incarnation, Consumer<Call> next) {
     for (String operation : operations) {
       OperationModel declared = declared(model, operation);
       boolean reads = call.guard() == null && declared != null && declared.reads(); // a guard changes the object
@@ -100,7 +169,7 @@ final class AccessFilter {
         return;
       }
     }
-    router.call(call.target().incarnation() == CallTarget.ANY ? pinned(call, incarnation) : call);
+    next.accept(call.target().incarnation() == CallTarget.ANY ? pinned(call, incarnation) : call);
   }
 
   /** Null when this node does not know the operation. */
@@ -123,8 +192,6 @@ final class AccessFilter {
 
   /** The call for the object that was looked at alone: another that gets its name meanwhile may be of another type. */
   private static Call pinned(Call call, long incarnation) {
-    PromisedCall inner = PromisedCall.inPlaceOf(call, call.data().withIncarnation(incarnation));
-    inner.answer().onSuccess(call::succeed).onFailure(e -> call.fail((HoldfastException) e));
-    return inner;
+    return Router.inPlaceOf(call, call.data().withIncarnation(incarnation));
   }
 }

@@ -4,6 +4,8 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a client says about itself, for people who look at the host. Nothing else depends on it. Long texts are cut.
@@ -12,10 +14,14 @@ import java.util.List;
  * @param address where it connects from; empty in the JVM of the host
  * @param oneTask whether it makes one call after another, as one thread does
  */
+@ApiStatus.Internal
 public record ClientInfo(String name, String language, String address, boolean oneTask) {
   /** The greatest length of a name, in characters. */
   public static final int LONGEST_NAME = 100;
   private static final int LONGEST_LANGUAGE = 20;
+  private static final String AT = " at ";
+  private static final Pattern GIVEN_BY_PYTHON = Pattern.compile(
+      "(MainProcess|(Fork|Spawn|ForkServer)?(Process|PoolWorker)-[\\d:]+|)(\\|.*)?", Pattern.DOTALL);
 
   /** A client that has said nothing. */
   public static final ClientInfo NONE = new ClientInfo("", "", "", false);
@@ -23,6 +29,27 @@ public record ClientInfo(String name, String language, String address, boolean o
   public ClientInfo {
     name = cut(name, LONGEST_NAME);
     language = cut(language, LONGEST_LANGUAGE);
+  }
+
+  /**
+   * A client that says what its process and thread are called. If it has not chosen that name, others have it, too:
+   * then its address tells them apart until this host knows the program.
+   */
+  public static ClientInfo ofProcess(String name, String language, String address, boolean oneTask) {
+    return new ClientInfo(address.isEmpty() || !GIVEN_BY_PYTHON.matcher(name).matches() ? name : name + AT + address,
+        language, address, oneTask);
+  }
+
+  /** Whether the name ends with the address, because the program is not known. */
+  boolean lacksProgram() {
+    return !address.isEmpty() && name.endsWith(AT + address);
+  }
+
+  /** The same client, now that its program is known. */
+  ClientInfo of(String program) {
+    String own = name.substring(0, name.length() - AT.length() - address.length());
+    String thread = own.replaceFirst("^MainProcess\\|?", "");
+    return new ClientInfo(thread.isEmpty() ? program : program + " " + thread, language, address, oneTask);
   }
 
   private static String cut(String text, int most) {

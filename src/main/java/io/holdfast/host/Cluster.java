@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
@@ -46,8 +47,9 @@ public final class Cluster {
    * Starts a clustered Vert.x instance and joins the cluster. {@link Host#start} then makes it a node of Holdfast.
    * Joining blocks a worker thread, not the caller.
    *
-   * @return fails with {@code IllegalArgumentException} if the Hazelcast configuration cannot be read, and with
-   *     {@link MissingDependency} without {@code io.vertx:vertx-hazelcast}
+   * @return fails with {@code Denied} if the cluster has another secret, name or check, with {@code
+   *     IllegalArgumentException} if the Hazelcast configuration cannot be read, and with {@link MissingDependency}
+   *     without {@code io.vertx:vertx-hazelcast}
    */
   public static Future<Vertx> join(ClusterOptions options, VertxOptions vertxOptions) {
     Config config;
@@ -59,7 +61,13 @@ public final class Cluster {
       return Future.failedFuture(e);
     }
     secure(vertxOptions, options);
-    return join(config, vertxOptions, MOST_ATTEMPTS);
+    return join(config, vertxOptions, MOST_ATTEMPTS).compose(Cluster::leaveIfRefused);
+  }
+
+  private static Future<Vertx> leaveIfRefused(Vertx vertx) {
+    Optional<String> refusal = memberOf(vertx).flatMap(member -> new ClusterMembers(member).refusal());
+    return refusal.isEmpty() ? Future.succeededFuture(vertx)
+        : vertx.close().transform(left -> Future.failedFuture(new Denied(refusal.get())));
   }
 
   /** Members refuse a new one while the halves of a cluster that was cut in two come together again. */
@@ -83,6 +91,11 @@ public final class Cluster {
         .setKeyCertOptions(new PfxOptions().setValue(Buffer.buffer(identity.keyStore()))
             .setPassword(ClusterIdentity.PASSWORD))
         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(identity.certificatePem())));
+  }
+
+  /** Whether no node was in the cluster before this one. */
+  public static boolean isOldest(Vertx vertx) {
+    return memberOf(vertx).map(member -> member.getCluster().getMembers().iterator().next().localMember()).orElse(true);
   }
 
   /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster. */

@@ -30,8 +30,13 @@ final class ClusterConfig {
     }
     config.setProperty("hazelcast.socket.bind.any", "false");
     config.setProperty("hazelcast.local.localAddress", options.getHost());
-    config.getNetworkConfig().setPort(options.getPort()).setPortAutoIncrement(options.getPort() == 0)
-        .setReuseAddress(true);
+    if (options.getFile() == null || options.getPort() != 0) { // else the file says it, and others look there
+      config.getNetworkConfig().setPort(options.getPort()).setPortAutoIncrement(options.getPort() == 0);
+    }
+    if (options.getPort() == 0) { // Hazelcast keeps ports of outgoing sockets as aliases: a later member may draw one
+      config.setProperty("hazelcast.socket.client.bind", "false");
+    }
+    config.getNetworkConfig().setReuseAddress(true);
     config.getNetworkConfig().getInterfaces().setEnabled(false); // they would hide other hosts that are given by name
     config.getSerializationConfig().setJavaSerializationFilterConfig(filter());
     ClusterMembers.describe(config, options);
@@ -46,6 +51,7 @@ final class ClusterConfig {
         .setProperty("hazelcast.graceful.shutdown.max.wait", "5")
         .setProperty("hazelcast.wait.seconds.before.join", "0")
         .setProperty("hazelcast.tcp.join.port.try.count", "1")
+        .setProperty("hazelcast.connect.all.wait.seconds", "10")
         .setProperty("hazelcast.heartbeat.interval.seconds", "1")
         .setProperty("hazelcast.max.no.heartbeat.seconds", "10")
         .setProperty("hazelcast.connection.monitor.interval", "100")

@@ -17,6 +17,8 @@ import java.util.function.Supplier;
  * after which no majority would be left, because nobody could undo that. Thread-safe.
  */
 final class ClusterControl {
+  private static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+
   private final ClusterDirectory directory;
   private final ClusterNodes nodes;
   private final NodeLink link;
@@ -51,9 +53,16 @@ final class ClusterControl {
 
   ClusterStatus status() {
     List<ClusterHost> hosts = nodes.hosts(owner());
+    Map<String, String> problems = nodes.problems();
     boolean available = owner().isPresent();
-    int spare = available ? Math.max(0, present(hosts) - majority(voters(hosts))) : 0;
-    return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare));
+    List<ClusterHost> well = hosts.stream().filter(host -> !problems.containsKey(host.id())).toList();
+    int spare = available ? Math.max(0, present(well) - majority(voters(hosts))) : 0;
+    return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
+  }
+
+  /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
+  Optional<String> problem() {
+    return nodes.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + HELP);
   }
 
   private static int voters(List<ClusterHost> hosts) {
@@ -69,7 +78,7 @@ final class ClusterControl {
   }
 
   /** Package-private for its test. */
-  static String summary(List<ClusterHost> hosts, boolean available, int spare) {
+  static String summary(List<ClusterHost> hosts, boolean available, int spare, Map<String, String> problems) {
     int voters = voters(hosts);
     int present = present(hosts);
     String there = present + " of " + voters + " hosts that vote " + (present == 1 ? "is" : "are") + " there";
@@ -80,11 +89,18 @@ final class ClusterControl {
           + "one is back: start it, or check the network.";
     } else if (!available) {
       return "No host owns the objects now, although " + there + ". Try again in a moment.";
+    }
+    String survives = spare == 0 ? "The cluster does not survive the loss of another host"
+        : "The cluster survives the loss of " + (spare == 1 ? "any one host" : "any " + spare + " hosts");
+    Optional<ClusterHost> ill = hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst();
+    if (ill.isPresent()) {
+      return survives + ": " + shown(ill.get()) + " keeps no copy now, because " + problems.get(ill.get().id()) + ". "
+          + "There, " + HELP + ".";
     } else if (spare > 0) {
-      return "The cluster survives the loss of " + (spare == 1 ? "any one host." : "any " + spare + " hosts.");
+      return survives + ".";
     }
     if (present < voters) {
-      return "The cluster does not survive the loss of another host: " + there + ", and " + majority(voters)
+      return survives + ": " + there + ", and " + majority(voters)
           + " are needed. Start the missing host, or remove it and add another.";
     }
     return "The cluster does not survive the loss of a host that votes: that takes three, and it has " + voters + ". "

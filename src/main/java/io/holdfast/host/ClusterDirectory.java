@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.journal.GroupJournal;
+import io.holdfast.journal.ClusterJournal;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.Clock;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The owner also records the names of objects that live in the memory of other nodes.
  */
-final class ClusterDirectory implements Directory, KeptState.Ownership {
+final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private static final Logger log = LoggerFactory.getLogger(ClusterDirectory.class);
   private static final String OWNER = "owner";
   private static final String CLAIM = "name.claim";
@@ -50,6 +50,10 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   private static final long CHECK_EVERY_MS = 50;
   /** How long a new owner waits for the other nodes to say what they have. */
   private static final long INTRODUCTIONS_MS = 500;
+  /** The former owner is mostly dead. If it has handed over, it answers within a few milliseconds. */
+  private static final long INTRODUCTION_OF_FORMER_MS = 100;
+  /** How long a name that nobody has mentioned may still belong to a busy node that has said nothing yet. */
+  private static final long LATE_INTRODUCTIONS_MS = 3_000;
   /** How long a former owner has to say which of its calls have not run. */
   private static final long FAREWELL_MS = 1_000;
   /** How often the owner is asked which sessions have ended: a message may have been lost. */
@@ -60,6 +64,8 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   private static final long LONGEST_ELECTION_MS = 1_200;
   /** A voter that hears of no owner for so long is cut off from most voters, though they seem to be there. */
   private static final long LONGEST_SILENCE_MS = 5_000;
+  /** How often an owner that cannot store changes tries to hand over. */
+  private static final long RELIEF_MS = 1_000;
 
   /** A call that waits for an owner. */
   private record Waiting(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
@@ -94,7 +100,7 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   private final NodeLink link;
   private final ClusterNodes nodes;
   private final Optional<ClusterControl> control;
-  private final GroupJournal group; // null if this node is no voter
+  private final ClusterJournal group; // null if this node is no voter
   private final ObjectPlaces places;
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final Promise<Void> ready = Promise.promise();
@@ -103,12 +109,15 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   private volatile Reign latestReign; // null if there was none; it may be over
   private volatile boolean owns; // this node is about to reign, or does
   private volatile boolean cutOff;
+  private volatile String latestOwner; // null if this node has known none since its start
   private volatile boolean closed;
+  private volatile long beganMs; // the latest reign of this node
+  private volatile Future<Void> introduced = Future.succeededFuture(); // the others have said what they have
   private long ownerTerm = -1; // this and the rest: used on the context
   private long heardOfOwnerMs;
   private long checkedMs;
   private long refreshedMs;
-  private long beganMs; // the latest reign of this node
+  private long relievedMs;
   private long check = -1;
   private Runnable whenOwning = () -> { };
   private Router router;
@@ -117,7 +126,7 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
 
   /** @param group the journal of a voter; null for other nodes */
   ClusterDirectory(Vertx vertx, ContextInternal context, String nodeId, ClusterMembers members, HostOptions options,
-      GroupJournal group) {
+      ClusterJournal group) {
     this.vertx = vertx;
     this.context = context;
     this.nodeId = nodeId;
@@ -171,10 +180,6 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
           + "when this node came back; ask for the name again to use that one"));
       return Future.succeededFuture(Value.none());
     });
-    Optional<String> refused = members.refusal();
-    if (refused.isPresent()) {
-      return Future.failedFuture(new Denied(refused.get()));
-    }
     heardOfOwnerMs = clock.nowMs();
     return link.open(this::receive).compose(open -> nodes.open(vertx)).onSuccess(open ->
         check = vertx.setPeriodic(CHECK_EVERY_MS, tick -> context.runOnContext(queued -> check())));
@@ -235,8 +240,15 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
     beganMs = clock.nowMs();
     ownerTerm = Math.max(ownerTerm + 1, group.term());
     long term = ownerTerm;
-    List<Future<Void>> introduced = nodes.others().stream().map(this::introduce).toList();
-    Future.join(introduced).timeout(INTRODUCTIONS_MS, TimeUnit.MILLISECONDS).onComplete(done ->
+    List<Future<Void>> all = new ArrayList<>();
+    List<Future<Void>> first = new ArrayList<>();
+    for (String node : nodes.others()) {
+      Future<Void> said = introduce(node);
+      all.add(said);
+      first.add(node.equals(latestOwner) ? said.timeout(INTRODUCTION_OF_FORMER_MS, TimeUnit.MILLISECONDS) : said);
+    }
+    introduced = Future.join(all).mapEmpty();
+    Future.join(first).timeout(INTRODUCTIONS_MS, TimeUnit.MILLISECONDS).onComplete(done ->
         context.runOnContext(queued -> {
           if (owns && ownerTerm == term) {
             latestReign = new Reign();
@@ -248,7 +260,12 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
         }));
   }
 
-  /** Whether other nodes may still have to say which sessions live. On the link's context. */
+  /** Whether this node knows all names, so that it can say that there is no object. */
+  private boolean knowsNames() {
+    return decides() && (introduced.isComplete() || clock.nowMs() - beganMs > LATE_INTRODUCTIONS_MS);
+  }
+
+  /** Whether other nodes may still have to say which sessions live. */
   boolean hasJustBegun() {
     return clock.nowMs() - beganMs < ClusterSessions.LONGEST_SILENCE_MS;
   }
@@ -261,7 +278,11 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
         }
       }
       return null;
-    }).onFailure(e -> log.warn("node {} did not accept this host as the owner: {}", node, e.getMessage()));
+    }).onFailure(e -> {
+      if (members.nodes().contains(node)) { // else it is lost, as the former owner mostly is
+        log.warn("node {} did not accept this host as the owner: {}", node, e.getMessage());
+      }
+    });
   }
 
   /** Another node owns the objects. Answers the names of the objects that this node has in its memory. */
@@ -283,6 +304,7 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   /** Sends the calls there that wait for an owner, or for an answer of the one before. */
   private void follow(String node) {
     owner = node;
+    latestOwner = node;
     heardOfOwnerMs = clock.nowMs();
     cutOff = false;
     lastOnesMoved(node, false);
@@ -331,8 +353,8 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
     long silentMs = nowMs - heardOfOwnerMs;
     cutOff = silentMs > LONGEST_ELECTION_MS && (silentMs > LONGEST_SILENCE_MS || !nodes.hasMostVoters());
     waiting.removeIf(each -> {
-      boolean over = cutOff || nowMs > Math.min(each.untilMs, each.call.deadlineMs());
-      if (over && !cutOff && !each.mayHaveRun && nowMs > each.call.deadlineMs()) {
+      boolean over = nowMs > Math.min(each.untilMs, each.call.deadlineMs());
+      if (over && !each.mayHaveRun && nowMs > each.call.deadlineMs()) {
         each.call.fail(new Timeout("the deadline of " + each.call + " passed while it waited for a host that owns the "
             + "object"));
       } else if (over) {
@@ -347,17 +369,23 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
       refreshedMs = nowMs;
       sessions.refresh(owner);
     }
+    if (reign != null && nowMs - relievedMs > RELIEF_MS && nodes.problem().isPresent()) {
+      relievedMs = nowMs;
+      String why = nodes.problem().get();
+      nodes.nextOwner().ifPresent(next -> handOver(next).onSuccess(done ->
+          log.warn("this host has handed the objects of the cluster over to host {}, because {}", next, why)));
+    }
     nodes.refusal().ifPresent(why -> ready.tryFail(new Denied(why)));
     if (!ready.future().isComplete() && owner != null && nodes.haveMet() && !nodes.awaitsVote()
         && (group == null || !group.isVoter() || group.isCurrent())) {
-      ready.complete();
+      ready.tryComplete(); // the host may be stopping
     }
   }
 
   private String whyNoOwner() {
     return closed ? "this host has stopped; connect to another host, or try again later"
         : cutOff ? "this host cannot reach most hosts that vote; check the network, or start more hosts"
-        : "no host owns the objects of the cluster now; try again in a moment";
+        : "no host owns the objects of the cluster now; 'holdfast cluster status' says why";
   }
 
   @Override
@@ -387,12 +415,13 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
     }
     owner = null; // new calls wait for the next owner
     reign = null;
-    return group.handOver(voter).onFailure(e -> context.runOnContext(queued -> {
-      if (owns && !before.over) {
-        reign = before;
-        follow(nodeId);
-      }
-    }));
+    return Future.succeededFuture().compose(begun -> nodes.announce(voter)).compose(told -> group.handOver(voter))
+        .onFailure(e -> context.runOnContext(queued -> {
+          if (owns && !before.over) {
+            reign = before;
+            follow(nodeId);
+          }
+        }));
   }
 
   // ---------------------------------------------------------------- calls
@@ -415,7 +444,7 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
       String at = placeOf(name).orElse(null);
       if (at != null && !at.equals(call.from())) {
         call.notHere(at);
-      } else if (decides()) {
+      } else if (knowsNames()) {
         call.fail(Router.notFound(call, places.missing(name)));
       } else if (owns) { // in a moment, or another host does
         await(call, false, false);
@@ -436,8 +465,10 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
     Optional<String> at = placeOf(name);
     if (at.isPresent()) {
       link.forward(at.get(), call, new Attempt(call, at.get(), false, false));
-    } else if (decides() || Names.isAnonymous(name)) {
+    } else if (knowsNames() || ObjectPlaces.saysNode(name)) {
       call.fail(Router.notFound(call, places.missing(name)));
+    } else if (decides()) {
+      await(call, false, false);
     } else {
       toOwner(call, false, false);
     }
@@ -473,7 +504,7 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
   /** The call goes on when there is an owner, at the latest with the next {@link #check}. */
   private void await(Call call, boolean repeats, boolean mayHaveRun) {
     Waiting next = new Waiting(call, repeats, mayHaveRun, clock.nowMs() + LONGEST_WAIT_MS);
-    if (closed || cutOff && !mayHaveRun) {
+    if (closed) {
       giveUp(next);
       return;
     }
@@ -487,7 +518,8 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
       remote.moved(each.mayHaveRun);
     } else {
       each.call.fail(each.mayHaveRun
-          ? new Unknown(each.call + " may have run: its host was lost, and " + whyNoOwner())
+          ? new Unknown(each.call + " may have run: its host was lost, and " + whyNoOwner() + ". Look at the object "
+              + "before you call again")
           : new Unavailable(each.call + " did not run: " + whyNoOwner()));
     }
   }
@@ -592,6 +624,9 @@ final class ClusterDirectory implements Directory, KeptState.Ownership {
 
   /** The owner's node; empty while there is none that this node can reach. */
   Optional<String> reachableOwner() {
+    if (latestOwner == null && !cutOff) { // the owner has not heard of this node yet, but others may know it
+      return nodes.claimant();
+    }
     return cutOff || group != null && group.isVoter() && !group.hasOwner() ? Optional.empty()
         : Optional.ofNullable(owner);
   }

@@ -5,6 +5,7 @@ import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.holdfast.journal.Protocol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class ClusterMembers {
   private static final String CHECK = "holdfast.check.";
   private static final String NAME = "cluster name";
   private static final String SECRET = "cluster secret";
+  private static final String VERSION = "version of Holdfast";
+  private static final String PROTOCOL = "holdfast.protocol";
+  private static final String LEAST_PROTOCOL = "holdfast.protocol.least";
 
   private final HazelcastInstance hazelcast;
   private volatile List<String> nodes = List.of();
@@ -37,13 +41,15 @@ final class ClusterMembers {
     refresh();
   }
 
-  /** Has a new member show its fingerprints. */
+  /** Has a new member show its fingerprints, and which versions it understands. */
   static void describe(Config config, ClusterOptions options) {
     Map<String, String> checks = new TreeMap<>(options.getChecks());
     checks.put(NAME, options.getName());
     checks.put(SECRET, options.getIdentity().fingerprint(SECRET));
     checks.forEach((what, content) ->
         config.getMemberAttributeConfig().setAttribute(CHECK + what.replace(' ', '-'), content));
+    config.getMemberAttributeConfig().setAttribute(PROTOCOL, String.valueOf(Protocol.OWN.latest()))
+        .setAttribute(LEAST_PROTOCOL, String.valueOf(Protocol.OWN.least()));
   }
 
   /** Calls the task whenever a member has come or gone, on a thread of Hazelcast. Blocks for a moment. */
@@ -92,16 +98,27 @@ final class ClusterMembers {
   Optional<String> refusal() {
     Member oldest = hazelcast.getCluster().getMembers().iterator().next();
     return difference(oldest).map(other -> "the host at " + oldest.getAddress().getHost() + ":"
-        + oldest.getAddress().getPort() + " has another " + other + "; start this one with the same, or let it join "
-        + "other hosts");
+        + oldest.getAddress().getPort() + " has another " + other + "; start this one with the same, or "
+        + (other.equals(VERSION) ? "stop all hosts before you start them with another" : "let it join other hosts"));
   }
 
   /** What the member has that is not the same here. With another secret all is different, so the secret comes first. */
   private Optional<String> difference(Member member) {
     Map<String, String> own = checks(hazelcast.getCluster().getLocalMember());
     Map<String, String> others = checks(member);
-    return Stream.concat(Stream.of(SECRET), own.keySet().stream())
+    Optional<String> check = Stream.concat(Stream.of(SECRET), own.keySet().stream())
         .filter(what -> others.containsKey(what) && !others.get(what).equals(own.get(what))).findFirst();
+    return check.isPresent() || Protocol.OWN.fits(protocol(member)) ? check : Optional.of(VERSION);
+  }
+
+  /** The first hosts did not say it. */
+  private static Protocol protocol(Member member) {
+    return new Protocol(number(member, PROTOCOL), number(member, LEAST_PROTOCOL));
+  }
+
+  private static int number(Member member, String attribute) {
+    String said = member.getAttribute(attribute);
+    return said == null ? 1 : Integer.parseInt(said);
   }
 
   private static Map<String, String> checks(Member member) {

@@ -3,8 +3,9 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
-import io.holdfast.journal.GroupJournal;
-import io.holdfast.journal.GroupJournal.Voter;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.ClusterJournal.Voter;
+import io.holdfast.journal.Protocol;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,9 @@ final class ClusterNodes {
   private static final String HELLO = "node.hello";
   private static final String VOTE = "node.vote";
   private static final String LEAVE = "node.leave";
+  private static final String NEXT = "node.next";
+  /** How long an owner that hands over waits for the other voters to hear of the next one. */
+  private static final long ANNOUNCEMENT_MS = 300;
   private static final long LOOK_EVERY_MS = 500;
   /** A node is asked again after so many looks: it may have got a vote, and the cluster may have lost its address. */
   private static final int LOOKS_TO_REFRESH = 6;
@@ -69,21 +75,25 @@ final class ClusterNodes {
    * @param expected how many voters it expects; 0 if it leaves that to others
    * @param address where it is in the cluster
    * @param version the version of Holdfast
+   * @param protocol the latest {@link Protocol} that it reads
+   * @param written that in which its log is written; 0 if it has none
    * @param owner the node that it takes for the owner of the objects; empty if it knows none
+   * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
    */
   private record Node(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
-      int expected, String address, String version, String owner) {
+      int expected, String address, String version, int protocol, int written, String owner, String problem) {
     static Node of(DictValue said) {
       return new Node(said.get("objects").equals(Value.of(true)), text(said.get("voter")), text(said.get("host")),
           (int) ((IntValue) said.get("port")).value(), text(said.get("cluster")),
           said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
-          text(said.get("address")), text(said.get("version")), text(said.get("owner")));
+          text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
+          (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")));
     }
 
     DictValue toValue() {
       return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
-          "has_voted", hasVoted, "expected", expected, "address", address, "version", version,
-          "owner", owner);
+          "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
+          "written", written, "owner", owner, "problem", problem);
     }
   }
 
@@ -91,18 +101,19 @@ final class ClusterNodes {
   private final NodeLink link;
   private final ClusterMembers members;
   private final HostOptions options;
-  private final GroupJournal group;
+  private final ClusterJournal group;
   private final Listener listener;
   private final Map<String, Node> nodes = new ConcurrentHashMap<>(); // the others
   private final Map<String, Node> away = new ConcurrentHashMap<>(); // voters that have left, by their names
   private final Set<String> asked = new HashSet<>();
   private int looks;
+  private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
   private long timer = -1;
   private Future<Void> lastChange = Future.succeededFuture();
   private volatile String refusal; // why this host may not take part; null if it may
 
   /** @param group the journal of a host that can vote; null for other nodes */
-  ClusterNodes(String nodeId, NodeLink link, ClusterMembers members, HostOptions options, GroupJournal group,
+  ClusterNodes(String nodeId, NodeLink link, ClusterMembers members, HostOptions options, ClusterJournal group,
       Listener listener) {
     this.nodeId = nodeId;
     this.link = link;
@@ -124,11 +135,12 @@ final class ClusterNodes {
   private Node self() {
     String owner = listener.owner() == null ? "" : listener.owner();
     String address = address();
+    int latest = Protocol.OWN.latest();
     return group == null ? new Node(!options.isCallsOnly(), "", "", 0, "", false, 0, address, HostService.version(),
-        owner)
+        latest, 0, owner, "")
         : new Node(true, group.id(), group.host(), group.port(), group.isVoter() ? group.cluster() : "",
-            group.hasVoted(), options.getExpectedVoters(), address, HostService.version(),
-            owner);
+            group.hasVoted(), options.getExpectedVoters(), address, HostService.version(), latest,
+            group.isVoter() ? group.protocol() : 0, owner, problem().orElse(""));
   }
 
   Future<Void> open(Vertx vertx) {
@@ -139,6 +151,12 @@ final class ClusterNodes {
     link.answer(VOTE, (from, arguments) -> vote(text(arguments.get(0)), ((ListValue) arguments.get(1)).items().stream()
         .map(ClusterNodes::text).toList()));
     link.answer(LEAVE, (from, arguments) -> leave(((IntValue) arguments.get(0)).value()));
+    link.answer(NEXT, (from, arguments) -> {
+      if (group != null) {
+        group.allow(text(arguments.get(0)), ((IntValue) arguments.get(1)).value());
+      }
+      return Future.succeededFuture(Value.none());
+    });
     timer = vertx.setPeriodic(LOOK_EVERY_MS, tick -> link.run(this::look));
     return vertx.executeBlocking(() -> {
       members.listen(() -> link.run(this::look));
@@ -161,13 +179,16 @@ final class ClusterNodes {
     for (String node : List.copyOf(nodes.keySet())) {
       if (!present.contains(node)) {
         Node gone = nodes.remove(node);
+        log.info("the host at {} has left the cluster", gone.address);
         if (!gone.voter.isEmpty()) {
           away.put(gone.voter, gone);
         }
         listener.left(node);
       }
     }
-    boolean refresh = ++looks % LOOKS_TO_REFRESH == 0;
+    Optional<String> problem = problem();
+    boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !problem.equals(told);
+    told = problem;
     for (String node : present) {
       if (!node.equals(nodeId) && (refresh || !nodes.containsKey(node)) && asked.add(node)) {
         hello(node).onComplete(answer -> {
@@ -197,13 +218,21 @@ final class ClusterNodes {
     if (foreign.isPresent()) {
       return;
     }
+    if (group != null && said.written > Protocol.OWN.latest()) {
+      refusal = "version " + said.version + " has written the objects of this cluster, and this version, "
+          + HostService.version() + ", cannot read them; start this host with that version";
+      return;
+    }
     Node before = nodes.put(node, said);
     away.remove(said.voter);
     if (!said.equals(before)) {
       log.debug("{}: {} says {}", nodeId, node, said);
     }
     if (group != null && !said.voter.isEmpty()) {
-      GroupJournal.setAddress(said.voter, said.host, said.port);
+      ClusterJournal.setAddress(said.voter, said.host, said.port);
+    }
+    if (before == null) {
+      log.info("the host at {} is in the cluster", said.address);
     }
     if (before == null && group != null && !said.voter.isEmpty()) {
       group.isBack(said.voter);
@@ -225,7 +254,8 @@ final class ClusterNodes {
 
   /** Why this host may not take part; empty if it may. */
   Optional<String> refusal() {
-    return Optional.ofNullable(refusal);
+    return refusal != null || group == null ? Optional.ofNullable(refusal)
+        : group.unreadable().map(why -> "this host cannot read the log of the cluster: " + why);
   }
 
   /** Whether all members have said what they are. Those without Holdfast never do, so this ends after a while. */
@@ -288,6 +318,26 @@ final class ClusterNodes {
     return hosts;
   }
 
+  /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. Callable from any thread. */
+  Optional<String> problem() {
+    return hasLog() ? group.problem() : Optional.empty();
+  }
+
+  /** What keeps voters from having a copy of the objects, by their ids. Callable from any thread. */
+  Map<String, String> problems() {
+    Map<String, String> problems = new TreeMap<>();
+    nodes.values().stream().filter(node -> !node.problem.isEmpty())
+        .forEach(node -> problems.put(node.voter, node.problem));
+    problem().ifPresent(why -> problems.put(group.id(), why));
+    return problems;
+  }
+
+  /** A node that says that it owns the objects; empty if none does. Callable from any thread. */
+  Optional<String> claimant() {
+    return nodes.entrySet().stream().filter(each -> each.getKey().equals(each.getValue().owner)).map(Map.Entry::getKey)
+        .findFirst();
+  }
+
   private static Optional<Long> behind(Voter voter, long last) {
     return last < 0 || voter.index() < 0 ? Optional.empty() : Optional.of(Math.max(0, last - voter.index()));
   }
@@ -296,8 +346,18 @@ final class ClusterNodes {
 
   /** The voter that can own the objects next; empty if there is no other. */
   Optional<String> nextOwner() {
-    return group.voters().stream().filter(voter -> !voter.id().equals(group.id()) && nodeOf(voter.id()).isPresent())
-        .max((one, other) -> Long.compare(one.index(), other.index())).map(Voter::id);
+    Map<String, String> problems = problems();
+    return group.voters().stream().filter(voter -> !voter.id().equals(group.id()) && nodeOf(voter.id()).isPresent()
+        && !problems.containsKey(voter.id())).max(Comparator.comparingLong(Voter::index)).map(Voter::id);
+  }
+
+  /** This host stops to own the objects for good, and the other voters hear who may take over at once. */
+  Future<Void> announce(String next) {
+    long term = group.endLease();
+    group.allow(next, term);
+    List<Future<Value>> told = nodes.entrySet().stream().filter(each -> !each.getValue().voter.isEmpty())
+        .map(each -> link.ask(each.getKey(), NEXT, Value.of(next), Value.of(term))).toList();
+    return Future.join(told).timeout(ANNOUNCEMENT_MS, TimeUnit.MILLISECONDS).<Void>mapEmpty().otherwiseEmpty();
   }
 
   /** Whether enough voters are in the cluster to elect an owner. */
@@ -317,9 +377,19 @@ final class ClusterNodes {
       return;
     }
     if (nodeId.equals(listener.owner())) {
+      raiseProtocol();
       adjustVoters();
     } else if (!group.isVoter() && !group.hasVoted() && options.getExpectedVoters() > 0) {
       found(present);
+    }
+  }
+
+  /** All voters must read what is written from now on, also those that are away: they may come back as they were. */
+  private void raiseProtocol() {
+    List<Optional<String>> others = voters().stream().filter(id -> !id.equals(group.id())).map(this::nodeOf).toList();
+    if (others.stream().allMatch(Optional::isPresent)) {
+      group.raise(others.stream().mapToInt(node -> nodes.get(node.get()).protocol)
+          .reduce(Protocol.OWN.latest(), Math::min));
     }
   }
 

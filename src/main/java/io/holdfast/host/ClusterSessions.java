@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -36,6 +37,9 @@ final class ClusterSessions {
   private static final String END = "session.end";
   private static final String ENLIST = "session.enlist";
   private static final String ENDED = "session.ended";
+  private static final String PRESENCE = "session.presence";
+  private static final String SETTLE = "session.settle";
+  private static final String SETTLE_HERE = "session.settle-here";
   private static final long RETRY_MS = 1_000;
   /** A node that is paused does not answer. What it still sends for the old connection runs once, by its number. */
   private static final long LONGEST_GOODBYE_MS = 1_000;
@@ -57,12 +61,19 @@ final class ClusterSessions {
     answerAsOwner(FIND, (from, arguments) -> found(text(arguments.get(0))));
     answerAsOwner(ATTACH, (from, arguments) -> attached(from, text(arguments.get(0)),
         ClientInfo.of(arguments.size() > 1 ? arguments.get(1) : null)));
-    answerAsOwner(DETACHED, (from, arguments) -> detached(from, text(arguments.get(0))));
-    answerAsOwner(END, (from, arguments) -> ended(text(arguments.get(0))));
+    answerAsOwner(DETACHED, (from, arguments) -> detached(from, text(arguments.get(0)),
+        number(arguments.get(1)), arguments.get(2).equals(Value.of(true))));
+    answerAsOwner(END, (from, arguments) -> ended(text(arguments.get(0)), number(arguments.get(1))));
     answerAsOwner(ENLIST, (from, arguments) -> enlisted(from, (ListValue) arguments.get(0)));
+    answerAsOwner(SETTLE, settling(sessions::settle));
+    link.answer(SETTLE_HERE, settling(ClusterSessions::settleHere));
     link.answer(DISPLACED, (from, arguments) -> displaced(text(arguments.get(0))));
     link.answer(ENDED, (from, arguments) -> {
-      sessions.endAdopted(text(arguments.get(0)));
+      sessions.endAdopted(text(arguments.get(0)), number(arguments.get(1)));
+      return Future.succeededFuture(Value.none());
+    });
+    link.answer(PRESENCE, (from, arguments) -> {
+      isAway(text(arguments.get(0)), arguments.get(1).equals(Value.of(true)));
       return Future.succeededFuture(Value.none());
     });
     sessions.openToCluster(this);
@@ -74,8 +85,28 @@ final class ClusterSessions {
         : Future.failedFuture(NodeLink.ELSEWHERE));
   }
 
+  private interface Settling {
+    Future<Boolean> settle(Session session, String operation, List<Value> calls);
+  }
+
+  private NodeLink.Topic settling(Settling how) {
+    return (from, arguments) -> {
+      Session session = sessions.find(text(arguments.get(0)));
+      return session == null ? Future.succeededFuture(Value.of(false))
+          : how.settle(session, text(arguments.get(1)), ((ListValue) arguments.get(2)).items()).map(Value::of);
+    };
+  }
+
+  private static Future<Boolean> settleHere(Session session, String operation, List<Value> calls) {
+    return session.settle(operation, calls, member -> !(member instanceof RemoteObjects));
+  }
+
   private static String text(Value value) {
     return ((StringValue) value).value();
+  }
+
+  private static long number(Value value) {
+    return ((IntValue) value).value();
   }
 
   // ---------------------------------------------------------------- at the owner
@@ -84,10 +115,17 @@ final class ClusterSessions {
   final class Elsewhere implements Session.Attachment {
     private final String node;
     private final String session;
+    private final boolean isConnection;
 
-    private Elsewhere(String node, String session) {
+    private Elsewhere(String node, String session, boolean isConnection) {
       this.node = node;
       this.session = session;
+      this.isConnection = isConnection;
+    }
+
+    @Override
+    public boolean isConnection() {
+      return isConnection;
     }
 
     boolean isAt(String other) {
@@ -128,17 +166,33 @@ final class ClusterSessions {
     }
 
     @Override
-    public void sessionEnded(String session) {
-      link.ask(node, ENDED, Value.of(session)).onFailure(lost -> {
+    public void sessionEnded(String session, long floor) {
+      link.ask(node, ENDED, Value.of(session), Value.of(floor)).onFailure(lost -> {
         if (objects.get(node) == this) { // it may have missed it
-          clock.after(RETRY_MS, () -> sessionEnded(session));
+          clock.after(RETRY_MS, () -> sessionEnded(session, floor));
         }
       });
+    }
+
+    /** Messages leave in the order in which the link's context writes them, so the last one says what is true. */
+    @Override
+    public void presenceChanged(String session) {
+      link.run(() -> link.ask(node, PRESENCE, Value.of(session), Value.of(sessions.isAway(session))).onFailure(lost -> {
+        if (objects.get(node) == this && sessions.find(session) != null) {
+          clock.after(RETRY_MS, () -> presenceChanged(session));
+        }
+      }));
     }
 
     @Override
     public void answersRead(String session, long floor) {
       // the calls of the session say so, too
+    }
+
+    @Override
+    public Future<Boolean> settle(String session, String operation, List<Value> calls) {
+      return objects.get(node) != this ? Future.succeededFuture(false)
+          : link.ask(node, SETTLE_HERE, Value.of(session), Value.of(operation), Value.list(calls)).map(Value::truth);
     }
   }
 
@@ -170,7 +224,8 @@ final class ClusterSessions {
       int number = (int) ((IntValue) fields.get(4)).value();
       kept.add(sessions.attach(opened, ClientInfo.of(fields.size() > 5 ? fields.get(5) : null),
           arguments.get(1).equals(Value.of(true)), number,
-          new Elsewhere(from, opened.session())).onFailure(ended -> objectsOf(from).sessionEnded(opened.session())));
+          new Elsewhere(from, opened.session(), true)).onFailure(ended ->
+              objectsOf(from).sessionEnded(opened.session(), 0)));
     }
     return kept.size() == 1 ? kept.get(0).map(Value.none()) : Future.succeededFuture(Value.none());
   }
@@ -186,30 +241,37 @@ final class ClusterSessions {
       return Future.failedFuture(ended());
     }
     int number = session.connections() + 1;
-    return sessions.attach(session.opened(), client, false, number, new Elsewhere(from, id)).map(Value.of(number));
+    return sessions.attach(session.opened(), client, false, number, new Elsewhere(from, id, true))
+        .map(Value.of(number));
   }
 
-  private Future<Value> detached(String from, String id) {
+  private Future<Value> detached(String from, String id, long floor, boolean wasConnection) {
     Session session = sessions.find(id);
     if (session != null) {
-      sessions.detach(session, new Elsewhere(from, id));
+      session.advanceFloor(floor);
+      sessions.detach(session, new Elsewhere(from, id, wasConnection));
     }
     return Future.succeededFuture(Value.none());
   }
 
-  private Future<Value> ended(String id) {
+  private Future<Value> ended(String id, long floor) {
     Session session = sessions.find(id);
-    return session == null ? Future.succeededFuture(Value.none()) : sessions.end(session).map(Value.none());
+    if (session == null) {
+      return Future.succeededFuture(Value.none());
+    }
+    session.advanceFloor(floor);
+    return sessions.end(session).map(Value.none());
   }
 
-  /** Objects of that node hold something for the sessions. Answers which of them have ended. */
+  /** Objects of that node hold something for the sessions. Answers which of them have ended, and which are away. */
   private Future<Value> enlisted(String from, ListValue ids) {
     if (directory.hasJustBegun()) { // the nodes of these sessions may not have introduced them yet
       ids.items().stream().map(ClusterSessions::text)
           .filter(id -> sessions.find(id) == null && !sessions.hasEnded(id)).forEach(sessions::expect);
     }
-    return Future.succeededFuture(Value.list(ids.items().stream()
-        .filter(id -> !sessions.enlist(text(id), objectsOf(from))).toList()));
+    List<Value> ended = ids.items().stream().filter(id -> !sessions.enlist(text(id), objectsOf(from))).toList();
+    List<Value> away = ids.items().stream().filter(id -> sessions.isAway(text(id))).toList();
+    return Future.succeededFuture(Value.list(List.of(Value.list(ended), Value.list(away))));
   }
 
   /** The node has left the cluster: the leases of its clients begin to run. */
@@ -241,12 +303,37 @@ final class ClusterSessions {
     refresh(owner);
   }
 
-  /** Asks which of the sessions have ended that objects of this node know. */
+  /** Asks about the sessions that objects of this node know. */
   void refresh(String owner) {
     List<String> adopted = isWholeHere() ? List.of() : sessions.adopted();
     if (!adopted.isEmpty()) {
-      link.ask(owner, ENLIST, Value.list(adopted.stream().map(Value::of).toList())).onSuccess(ended ->
-          ((ListValue) ended).items().forEach(id -> sessions.endAdopted(text(id))));
+      link.ask(owner, ENLIST, values(adopted)).onSuccess(answer -> enlisted(adopted, answer));
+    }
+  }
+
+  /** Objects of this node hold something for the sessions. From now on the owner says what happens to them. */
+  void enlist(List<String> ids) {
+    directory.askOwner(ENLIST, values(ids)).onSuccess(answer -> enlisted(ids, answer));
+  }
+
+  private static Value values(List<String> ids) {
+    return Value.list(ids.stream().map(Value::of).toList());
+  }
+
+  private void enlisted(List<String> ids, Value answer) {
+    Set<Value> away = Set.copyOf(part(answer, 1));
+    part(answer, 0).forEach(ended -> sessions.endAdopted(text(ended), 0));
+    ids.forEach(id -> isAway(id, away.contains(Value.of(id))));
+  }
+
+  private static List<Value> part(Value answer, int index) {
+    return ((ListValue) ((ListValue) answer).items().get(index)).items();
+  }
+
+  private void isAway(String id, boolean now) {
+    Session session = sessions.find(id);
+    if (session != null && session.isAdopted()) {
+      session.isAway(now);
     }
   }
 
@@ -271,18 +358,32 @@ final class ClusterSessions {
     return directory.askOwner(ATTACH, Value.of(id), client.toValue()).map(number -> (int) ((IntValue) number).value());
   }
 
-  void detached(String id) {
-    directory.askOwner(DETACHED, Value.of(id));
+  /**
+   * @param floor the client has all answers below this number
+   * @param wasConnection see {@link Session.Attachment#isConnection}
+   */
+  void detached(String id, long floor, boolean wasConnection) {
+    directory.askOwner(DETACHED, Value.of(id), Value.of(floor), Value.of(wasConnection));
   }
 
-  Future<Void> end(String id) {
-    return directory.askOwner(END, Value.of(id)).mapEmpty();
+  /** See {@link SessionTable#settle}. */
+  Future<Boolean> settle(Session session, String operation, List<Value> calls) {
+    Future<Boolean> here = settleHere(session, operation, calls);
+    return directory.askOwner(SETTLE, Value.of(session.id()), Value.of(operation), Value.list(calls))
+        .compose(elsewhere -> here.map(mine -> mine || elsewhere.truth()));
+  }
+
+  Future<Void> end(String id, long floor) {
+    return directory.askOwner(END, Value.of(id), Value.of(floor)).mapEmpty();
   }
 
   /** A connection to another node has resumed the session. */
   private Future<Value> displaced(String id) {
     Session session = sessions.find(id);
     Session.Attachment before = session == null ? null : session.attach(null);
+    if (before != null) {
+      sessions.leave(session);
+    }
     return (before == null ? Future.<Void>succeededFuture() : before.displaced()).map(Value.none());
   }
 
@@ -294,10 +395,9 @@ final class ClusterSessions {
   void admit(Call call, Runnable next) {
     String session = call.caller().session();
     link.run(() -> adopt(session).onSuccess(known -> next.run()).onFailure(e -> {
-      if (e instanceof Denied && isWholeHere() && call instanceof NodeCall remote) {
-        link.ask(remote.from(), ENDED, Value.of(session)); // its client learns it before the call fails
-      }
-      call.fail(HoldfastException.ofCallNotMade(e));
+      Future<Value> told = e instanceof Denied && isWholeHere() && call instanceof NodeCall remote
+          ? link.ask(remote.from(), ENDED, Value.of(session), Value.of(0)) : Future.succeededFuture();
+      told.onComplete(done -> call.fail(HoldfastException.ofCallNotMade(e))); // so its client is disconnected first
     }));
   }
 
@@ -313,12 +413,13 @@ final class ClusterSessions {
     }
     Promise<Void> adopted = Promise.promise();
     adopting.put(id, adopted);
-    directory.askOwner(ENLIST, Value.list(List.of(Value.of(id)))).onComplete(done -> {
+    directory.askOwner(ENLIST, values(List.of(id))).onComplete(done -> {
       adopting.remove(id);
       if (done.failed()) {
         adopted.fail(done.cause());
-      } else if (((ListValue) done.result()).items().isEmpty()) {
-        sessions.adopt(id, 0);
+      } else if (part(done.result(), 0).isEmpty()) {
+        sessions.adopt(id);
+        enlisted(List.of(id), done.result());
         adopted.complete();
       } else {
         adopted.fail(ended());

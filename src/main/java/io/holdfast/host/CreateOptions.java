@@ -3,6 +3,7 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.object.Expiry;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -34,6 +35,7 @@ record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional<Boolea
     Map<Value, Value> own = new LinkedHashMap<>(given.entries());
     Value durability = own.remove(DURABILITY);
     Value ttl = own.remove(TTL);
+    own.remove(HostNotes.CREATOR);
     long ttlMs = FOR_EVER;
     if (ttl != null && !ttl.equals(Value.none())) {
       if (!(ttl instanceof IntValue whole)) {
@@ -43,6 +45,11 @@ record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional<Boolea
       ttlMs = Expiry.checked(whole.value(), false).ttlMs();
     }
     return new CreateOptions(given, new DictValue(own), ttlMs, durable(type, durability));
+  }
+
+  /** The options of a new object, with the user who asks for it. */
+  DictValue withCreator(DictValue complete) {
+    return HostNotes.with(complete, HostNotes.CREATOR, given.entries().get(HostNotes.CREATOR));
   }
 
   private static Optional<Boolean> durable(String type, Value said) {

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.wire.LruMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -15,6 +16,18 @@ final class EndedSessions {
 
   synchronized void add(String id) {
     ids.put(id, true);
+  }
+
+  void addAll(EndedSessions others) {
+    others.all().forEach(this::add);
+  }
+
+  private synchronized List<String> all() {
+    return List.copyOf(ids.keySet());
+  }
+
+  synchronized void clear() {
+    ids.clear();
   }
 
   synchronized boolean has(String id) {

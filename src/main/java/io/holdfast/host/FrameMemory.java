@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.Clock;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The heap that large frames may take while they are read and handled, shared by all entrances of a host. An entrance
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
  * <p>A claim is granted when the heap has room for it. If other frames take that room it waits for them, first come,
  * first served; if stored objects take it, it is refused. Thread-safe.
  */
+@ApiStatus.Internal
 public final class FrameMemory {
   /** Longest frame, in bytes, that needs no claim. */
   public static final int SMALL = 64 << 10;

@@ -3,10 +3,11 @@ package io.holdfast.host;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.GroupJournal;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.journal.RaftJournal;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
@@ -16,14 +17,18 @@ import io.holdfast.object.ObjectsInUse;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.History;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.QuotaUse;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
+import java.lang.invoke.MethodHandles;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
@@ -31,10 +36,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The host of this JVM. It owns objects and runs their operations; in a cluster it also reaches the objects of other
@@ -73,6 +80,7 @@ public final class Host implements Shareable {
   }
 
   private final Vertx vertx;
+  private final HostOptions options;
   private final KnownTypes types;
   private final HostService service;
   private final Directory directory;
@@ -94,9 +102,11 @@ public final class Host implements Shareable {
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
   private final List<Relief> reliefs = new CopyOnWriteArrayList<>();
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
+  private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
-  private Host(Vertx vertx, HostOptions options, Directory directory) {
+  private Host(Vertx vertx, HostOptions options, KnownTypes types, Directory directory) {
     this.vertx = vertx;
+    this.options = options;
     this.directory = directory;
     journal = options.getJournal();
     clock = new ContextClock(((VertxInternal) vertx).createEventLoopContext());
@@ -109,23 +119,25 @@ public final class Host implements Shareable {
     if (journal.durable()) {
       metrics.journal(journal::load);
     }
-    types = new KnownTypes(options.getTypes());
+    this.types = types;
     ObjectsInUse inUse = new ObjectsInUse();
-    ObjectVerticle.HostServices shared = new ObjectVerticle.HostServices(journal, new MemoryJournal(), sessions,
-        options.getLimits(), heap::isFull, metrics::meter, inUse, this::dropped);
+    ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(), sessions,
+        options.getLimits(), heap::isFull, metrics::meter, inUse, this::dropped, this::client);
     objects = new LocalObjects(vertx, shared, options.getMaxObjects());
-    kept = new KeptState(types, shared, sessions, objects);
+    objects.setQuotas(options.getQuotas());
+    StandIns standIns = new StandIns(objects, directory, Host::randomId, clock);
+    kept = new KeptState(types, shared, sessions, objects, standIns);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, sessions, rates,
         () -> notReady().orElse(null));
-    service = new HostService(options, types, objects, directory, Host::randomId,
+    service = new HostService(options, types, objects, directory, Host::randomId, standIns,
         () -> metrics.stats(directory.nodeId(), sessions.size()), overview, clock);
     router = new Router(objects, directory, service, sessions);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly());
     sweep = vertx.setPeriodic(SessionTable.SWEEP_EVERY_MS, tick -> {
       sessions.sweep();
       rates.measure(clock.nowMs());
-      if (objects.size() * 100L > options.getMaxObjects() * (long) FULL_PERCENT) {
+      if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
         relieve(true);
       }
     });
@@ -168,20 +180,46 @@ public final class Host implements Shareable {
     HostOptions own = new HostOptions(options);
     Optional<HazelcastInstance> member = vertx.isClustered() // else Hazelcast may be missing: it is optional
         ? Cluster.memberOf(vertx) : Optional.empty();
-    if (member.isPresent() && own.getJournal() instanceof RaftJournal) {
-      return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a GroupJournal, because a "
-          + "RaftJournal would belong to it alone"));
+    if (member.isPresent() && (own.getData() != null || own.getJournal() instanceof DiskJournal)) {
+      return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
+          + "DiskJournal would belong to it alone"));
     }
-    Directory directory = member.isPresent() ? inCluster(vertx, own, member.get())
-        : new LoneDirectory(own.getJournal().node().orElseGet(() -> UUID.randomUUID().toString()),
-            () -> of(vertx).filter(Host::hasEntrances).isPresent());
-    return new Host(vertx, own, directory).begin();
+    return offEventLoop(vertx, () -> prepare(own)).compose(types -> {
+      Directory directory = member.isPresent() ? inCluster(vertx, own, member.get())
+          : new LoneDirectory(own.getJournal().node().orElseGet(() -> UUID.randomUUID().toString()),
+              () -> of(vertx).filter(Host::hasEntrances).isPresent());
+      return new Host(vertx, own, types, directory).begin();
+    });
+  }
+
+  private static <T> Future<T> offEventLoop(Vertx vertx, Callable<T> task) {
+    if (Context.isOnEventLoopThread()) {
+      return vertx.executeBlocking(task, false);
+    }
+    try {
+      return Future.succeededFuture(task.call());
+    } catch (Exception e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  /** Does what takes long: reads the declarations of all types, then opens the journal. */
+  private static KnownTypes prepare(HostOptions options) throws IllegalAccessException {
+    MethodHandles.lookup().ensureInitialized(HostService.class);
+    MethodHandles.lookup().ensureInitialized(StandIns.class);
+    KnownTypes types = new KnownTypes(options.getTypes());
+    if (options.getData() != null) {
+      Path directory = options.getData().resolve("journal");
+      options.setJournal(DiskJournal.open(new JournalOptions(directory),
+          DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { })));
+    }
+    return types;
   }
 
   private static Directory inCluster(Vertx vertx, HostOptions options, HazelcastInstance member) {
     VertxInternal internal = (VertxInternal) vertx;
     return new ClusterDirectory(vertx, internal.createEventLoopContext(), internal.clusterManager().getNodeId(),
-        new ClusterMembers(member), options, options.getJournal() instanceof GroupJournal group ? group : null);
+        new ClusterMembers(member), options, options.getJournal() instanceof ClusterJournal group ? group : null);
   }
 
   private Future<Host> begin() {
@@ -195,7 +233,7 @@ public final class Host implements Shareable {
       kept.tell(cluster);
       objects.serve(); // objects in memory; the owner has the others
       router.open();
-      started = (journal instanceof GroupJournal ? journal.start(kept) : Future.<Void>succeededFuture())
+      started = (journal instanceof ClusterJournal ? journal.start(kept) : Future.<Void>succeededFuture())
           .compose(running -> cluster.connect(router, objects, sessions, this::needed));
     } else {
       started = journal.start(kept).onSuccess(read -> router.open());
@@ -210,11 +248,13 @@ public final class Host implements Shareable {
   }
 
   /** Takes the calls of entrances and clients to every object of the cluster. */
+  @ApiStatus.Internal
   public Router router() {
     return router;
   }
 
   /** The sessions opened at this node. */
+  @ApiStatus.Internal
   public SessionTable sessions() {
     return sessions;
   }
@@ -229,7 +269,13 @@ public final class Host implements Shareable {
     return metrics;
   }
 
+  /** Where the entrances listen, by their names. So one can tell a client of another where to go. */
+  public Map<String, Integer> ports() {
+    return ports;
+  }
+
   /** The memory for large frames, which all entrances share. */
+  @ApiStatus.Internal
   public FrameMemory frameMemory() {
     return frameMemory;
   }
@@ -281,6 +327,10 @@ public final class Host implements Shareable {
     if (ofJournal.isPresent()) {
       return ofJournal;
     }
+    Optional<String> ofCopy = directory.control().flatMap(ClusterControl::problem);
+    if (ofCopy.isPresent()) {
+      return ofCopy;
+    }
     return !router.isOpen() ? Optional.of("the host is starting")
         : heap.isFull() ? Optional.of("its memory is nearly full") : Optional.empty();
   }
@@ -314,17 +364,37 @@ public final class Host implements Shareable {
     return directory.control().isPresent();
   }
 
+  /**
+   * Whether objects outlive this host: others of its cluster have them, or its journal keeps them until the next start.
+   * Then clients can repeat their calls after it has stopped.
+   */
+  public boolean isSurvived() {
+    return journal.durable() || !otherHosts().isEmpty();
+  }
+
+  /** How much of each quota the objects of this host use. */
+  public List<QuotaUse> quotas() {
+    return objects.quotas();
+  }
+
+  /** Whether a journal keeps the objects that have a name. */
+  public boolean isDurable() {
+    return journal.durable();
+  }
+
   /** How many objects live here. */
   public int size() {
     return objects.size();
   }
 
   /** The types of which objects can be made here, by name. */
+  @ApiStatus.Internal
   public List<TypeModel> types() {
     return types.sorted().stream().map(ObjectType::model).toList();
   }
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
+  @ApiStatus.Internal
   public Optional<TypeModel> operationsOf(String object, String type) {
     ObjectVerticle running = objects.running(object);
     return Optional.ofNullable(running != null ? running.runtime().type().model() : service.model(type));
@@ -345,6 +415,19 @@ public final class Host implements Shareable {
   /** Finds a named object or makes it, as {@link HostOperations#create} does. */
   public Future<HostOperations.Created> create(String type, String name, DictValue options) {
     return service.create(type, Optional.of(name), options);
+  }
+
+  /**
+   * Changes limits while the host runs: the greatest number of objects and of sessions, the longest lease, the parked
+   * and queued calls of each object, and the quotas. What there is above a new limit stays. Looks at every object, so
+   * do not call it on an event loop.
+   */
+  public void setLimits(HostOptions limits) {
+    options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
+        .setQueuedCalls(limits.getLimits().getQueuedCalls());
+    objects.setQuotas(limits.getQuotas());
+    objects.setMaxObjects(limits.getMaxObjects());
+    sessions.setLimits(limits.getMaxSessions(), limits.getLongestLeaseMs());
   }
 
   /** As {@link #create}. If the object is made here, it runs on that event loop, where most of its callers are. */
@@ -368,7 +451,7 @@ public final class Host implements Shareable {
    */
   public <T extends SharedObject<?>> Future<HostOperations.Created> deploy(String name, Class<T> type,
       Supplier<T> factory) {
-    ObjectType declared = ObjectType.of(type);
+    ObjectType declared = ObjectType.ofDeployed(type);
     register(declared);
     return service.deploy(name, declared, factory::get);
   }
@@ -463,6 +546,10 @@ public final class Host implements Shareable {
   /** Whether an object of that name lives here. */
   public boolean has(String name) {
     return objects.has(name);
+  }
+
+  private CallingObject client(ObjectVerticle object) {
+    return new CallingObject(object, router, sessions);
   }
 
   private Future<Void> dropped(ObjectVerticle verticle) {

@@ -1,11 +1,13 @@
 package io.holdfast.host;
 
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +184,11 @@ public interface HostOperations {
       + "why. Fails with BadArguments if there is no such client.")
   Future<EndedSession> endSession(String client);
 
+  @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "
+      + "changed settings that do need one. Fails with BadArguments, which names all errors, if the settings are "
+      + "wrong.")
+  Future<List<String>> reload();
+
   @Operation(value = "Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether "
       + "the cluster survives the loss of a host. The host answers by itself, also when it cannot reach the others.",
       reads = true)
@@ -197,6 +204,13 @@ public interface HostOperations {
   @Operation("Hands the objects over to another host that votes: to this one, or without 'host' to the one whose copy "
       + "is the most recent. Calls continue there.")
   Future<String> clusterMove(@Default("null") Optional<String> host);
+
+  @Operation("Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take "
+      + "effect or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier "
+      + "calls are its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first "
+      + "argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a "
+      + "batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.")
+  Future<List<Value>> batch(List<BatchedCall> calls);
 
   @Operation("Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of "
       + "sessions. Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' "

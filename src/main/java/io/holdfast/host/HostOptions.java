@@ -1,13 +1,22 @@
 package io.holdfast.host;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.types.BuiltInTypes;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Options of a {@link Host}. By default it has the built-in types and keeps its objects in memory.
@@ -31,9 +40,14 @@ public final class HostOptions {
   /** By default clients that wait for each other for 5 s are stuck, and anything else that does not move for 60 s. */
   public static final Thresholds DEFAULT_STUCK = new Thresholds(5_000, 60_000);
 
-  private final List<ObjectType> types;
+  private List<ObjectType> types; // null for the built-in types: reading them takes long, so Host does it on a worker
+  private final List<ObjectType> added = new ArrayList<>();
+  private Path data;
   private Journal journal = new MemoryJournal();
   private ObjectLimits limits = new ObjectLimits();
+  private List<Quota> quotas = List.of();
+  private Supplier<Future<List<String>>> reload = () -> Future.failedFuture(new BadArguments(
+      "this host runs in a program and has no settings to read again; the program can call Host.setLimits"));
   private int maxObjects = DEFAULT_MAX_OBJECTS;
   private int maxSessions = DEFAULT_MAX_SESSIONS;
   private long longestLeaseMs = DEFAULT_LONGEST_LEASE_MS;
@@ -44,14 +58,17 @@ public final class HostOptions {
 
   /** The defaults. */
   public HostOptions() {
-    types = new ArrayList<>(BuiltInTypes.all());
   }
 
   /** A copy of other options. */
   public HostOptions(HostOptions other) {
-    types = new ArrayList<>(other.types);
+    types = other.types;
+    added.addAll(other.added);
+    data = other.data;
     journal = other.journal;
     limits = new ObjectLimits(other.limits);
+    quotas = other.quotas;
+    reload = other.reload;
     maxObjects = other.maxObjects;
     maxSessions = other.maxSessions;
     longestLeaseMs = other.longestLeaseMs;
@@ -63,19 +80,37 @@ public final class HostOptions {
 
   /** The types of which clients can create objects. */
   public List<ObjectType> getTypes() {
-    return List.copyOf(types);
+    return Stream.concat((types == null ? BuiltInTypes.all() : types).stream(), added.stream()).toList();
   }
 
   /** Replaces the types of which clients can create objects; default {@link BuiltInTypes#all}. */
   public HostOptions setTypes(List<ObjectType> types) {
-    this.types.clear();
-    this.types.addAll(types);
+    this.types = List.copyOf(types);
+    added.clear();
     return this;
   }
 
   /** Adds a type of which clients can create objects. */
   public HostOptions addType(ObjectType type) {
-    types.add(type);
+    added.add(type);
+    return this;
+  }
+
+  public Path getData() {
+    return data;
+  }
+
+  /**
+   * Keeps objects with a name in this directory, so they are there again after a restart. {@code holdfast serve --data}
+   * uses the same files. Needs {@code org.apache.ratis:ratis-server} and {@code ratis-metrics-default}. By default
+   * objects live in memory.
+   *
+   * <p>The host opens the directory when it starts, and closes it when it stops. Replaces {@link #setJournal}, which
+   * has more options. A host in a cluster needs a {@code ClusterJournal} instead.
+   */
+  public HostOptions setData(Path data) {
+    this.data = Objects.requireNonNull(data, "data");
+    journal = new MemoryJournal();
     return this;
   }
 
@@ -83,9 +118,10 @@ public final class HostOptions {
     return journal;
   }
 
-  /** Sets where the changes of objects are written. By default they are not written: objects live in memory. */
+  /** Sets where the changes of objects are written. For the usual case there is {@link #setData}. */
   public HostOptions setJournal(Journal journal) {
     this.journal = journal;
+    data = null;
     return this;
   }
 
@@ -96,6 +132,36 @@ public final class HostOptions {
   /** Sets the limits of each object; default {@code new ObjectLimits()}. */
   public HostOptions setLimits(ObjectLimits limits) {
     this.limits = limits;
+    return this;
+  }
+
+  public List<Quota> getQuotas() {
+    return quotas;
+  }
+
+  /**
+   * Sets how much the objects of a user, or of some names, may have; by default there are no quotas.
+   *
+   * @throws IllegalArgumentException if two are for the same user or pattern
+   */
+  public HostOptions setQuotas(List<Quota> quotas) {
+    Set<String> seen = new HashSet<>();
+    for (Quota quota : quotas) {
+      if (!seen.add(quota.toString())) {
+        throw new IllegalArgumentException("there are two quotas of " + quota + "; put all its limits into one");
+      }
+    }
+    this.quotas = List.copyOf(quotas);
+    return this;
+  }
+
+  Supplier<Future<List<String>>> getReload() {
+    return reload;
+  }
+
+  /** Sets what {@link HostOperations#reload} does; by default it is refused. */
+  public HostOptions setReload(Supplier<Future<List<String>>> reload) {
+    this.reload = reload;
     return this;
   }
 
@@ -129,6 +195,11 @@ public final class HostOptions {
     return this;
   }
 
+  /** As {@link #setLongestLeaseMs}. */
+  public HostOptions setLongestLease(Duration longest) {
+    return setLongestLeaseMs(longest.toMillis());
+  }
+
   public long getAnonymousIdleMs() {
     return anonymousIdleMs;
   }
@@ -140,6 +211,11 @@ public final class HostOptions {
   public HostOptions setAnonymousIdleMs(long anonymousIdleMs) {
     this.anonymousIdleMs = atLeast(1, "anonymousIdleMs", anonymousIdleMs);
     return this;
+  }
+
+  /** As {@link #setAnonymousIdleMs}. */
+  public HostOptions setAnonymousIdle(Duration idle) {
+    return setAnonymousIdleMs(idle.toMillis());
   }
 
   public boolean isCallsOnly() {
@@ -157,7 +233,7 @@ public final class HostOptions {
   }
 
   /**
-   * Sets how many hosts with a {@code GroupJournal} begin a new cluster together. None of them serves before all are
+   * Sets how many hosts with a {@code ClusterJournal} begin a new cluster together. None of them serves before all are
    * there. By default a host waits until an existing cluster gives it a vote.
    */
   public HostOptions setExpectedVoters(int expectedVoters) {
@@ -182,5 +258,101 @@ public final class HostOptions {
       throw new IllegalArgumentException("'" + name + "' must be at least " + least + ", not " + value);
     }
     return value;
+  }
+
+  // ---------------------------------------------------------------- version 0.1, whose options did not change
+
+  /** @deprecated Use {@link #HostOptions()}. */
+  @Deprecated
+  public static final HostOptions DEFAULT = new HostOptions();
+
+  /** @deprecated Use {@link #addType}. */
+  @Deprecated
+  public HostOptions withType(ObjectType type) {
+    return new HostOptions(this).addType(type);
+  }
+
+  /** @deprecated Use {@link #setJournal}. */
+  @Deprecated
+  public HostOptions withJournal(Journal journal) {
+    return new HostOptions(this).setJournal(journal);
+  }
+
+  /** @deprecated Use {@link #setLimits}. */
+  @Deprecated
+  public HostOptions withLimits(ObjectLimits limits) {
+    return new HostOptions(this).setLimits(limits);
+  }
+
+  /** @deprecated Use {@link #setMaxObjects}. */
+  @Deprecated
+  public HostOptions withMaxObjects(int count) {
+    return new HostOptions(this).setMaxObjects(count);
+  }
+
+  /** @deprecated Use {@link #setMaxSessions}. */
+  @Deprecated
+  public HostOptions withMaxSessions(int count) {
+    return new HostOptions(this).setMaxSessions(count);
+  }
+
+  /** @deprecated Use {@link #setAnonymousIdleMs}. */
+  @Deprecated
+  public HostOptions withAnonymousIdleMs(long idleMs) {
+    return new HostOptions(this).setAnonymousIdleMs(idleMs);
+  }
+
+  /** @deprecated Use {@link #setCallsOnly}. */
+  @Deprecated
+  public HostOptions callsOnly() {
+    return new HostOptions(this).setCallsOnly(true);
+  }
+
+  /** @deprecated Use {@link #getTypes}. */
+  @Deprecated
+  public List<ObjectType> types() {
+    return getTypes();
+  }
+
+  /** @deprecated Use {@link #getJournal}. */
+  @Deprecated
+  public Journal journal() {
+    return getJournal();
+  }
+
+  /** @deprecated Use {@link #getLimits}. */
+  @Deprecated
+  public ObjectLimits limits() {
+    return getLimits();
+  }
+
+  /** @deprecated Use {@link #getMaxObjects}. */
+  @Deprecated
+  public int maxObjects() {
+    return getMaxObjects();
+  }
+
+  /** @deprecated Use {@link #getMaxSessions}. */
+  @Deprecated
+  public int maxSessions() {
+    return getMaxSessions();
+  }
+
+  /** @deprecated Use {@link #getLongestLeaseMs}. */
+  @Deprecated
+  public long longestLeaseMs() {
+    return getLongestLeaseMs();
+  }
+
+  /** @deprecated Use {@link #getAnonymousIdleMs}. */
+  @Deprecated
+  public long anonymousIdleMs() {
+    return getAnonymousIdleMs();
+  }
+
+  /** @deprecated Use {@link #isCallsOnly}. */
+  @Deprecated
+  public boolean ownsObjects() {
+    return !isCallsOnly();
   }
 }

@@ -22,17 +22,23 @@ import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +50,8 @@ import org.slf4j.LoggerFactory;
 final class HostOverview {
   private static final Logger log = LoggerFactory.getLogger(HostOverview.class);
   private static final String VIEW = "overview.view";
+  private static final Pattern LOCAL = Pattern.compile(
+      "(?:127\\.0\\.0\\.1|\\[?(?:::1|0:0:0:0:0:0:0:1)(?:%\\w+)?]?):(\\d+)");
   private static final String END = "overview.end";
   private static final RecordShape VIEWS = new RecordShape(NodeView.class);
   private static final RecordShape OVERVIEW = new RecordShape(Overview.class);
@@ -65,6 +73,8 @@ final class HostOverview {
   private final CallRates rates;
   private final Supplier<String> refusal;
   private final History history = new History();
+  private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
+  private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
 
   /** @param refusal says why calls that write are refused now; null if they are not */
   HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
@@ -98,7 +108,25 @@ final class HostOverview {
     return Future.join(looks).transform(done -> onWorker(() -> view(looks, lagMs.get())));
   }
 
+  /** Asks once for each client of this machine that did not say which program it is. */
+  private synchronized void namePrograms() {
+    List<Session> here = sessions.all().filter(Session::isAttachedHere).toList();
+    unnamed.retainAll(here.stream().map(Session::id).toList());
+    Map<Integer, Session> ports = new HashMap<>();
+    for (Session session : here) {
+      Matcher local = LOCAL.matcher(session.client().address());
+      if (session.client().lacksProgram() && local.matches() && unnamed.add(session.id())) {
+        ports.put(Integer.parseInt(local.group(1)), session);
+      }
+    }
+    if (!ports.isEmpty()) {
+      programs.of(ports.keySet()).forEach((port, program) ->
+          ports.get(port).client(ports.get(port).client().of(program)));
+    }
+  }
+
   private NodeView view(List<Future<List<UsedObject>>> looks, long lagMs) {
+    namePrograms();
     boolean blocked = looks.stream().anyMatch(Future::failed);
     String refused = blocked ? "an event loop has not moved for " + LONGEST_LAG_MS / 1000 + " s" : refusal.get();
     // an object may be found twice, when others leave during the look
@@ -112,7 +140,7 @@ final class HostOverview {
         refused == null ? "" : refused);
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
-        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs));
+        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
@@ -139,7 +167,10 @@ final class HostOverview {
   private List<Client> clients() {
     long nowMs = clock.nowMs();
     boolean whole = directory.decides();
-    return sessions.all().filter(session -> session.isAttachedHere() || whole && session.attachment() == null)
+    return sessions.all().filter(session -> {
+      Session.Attachment client = session.attachment();
+      return client == null ? whole : session.isAttachedHere() && client.isInUse();
+    })
         .map(session -> {
           ClientInfo info = session.client();
           boolean connected = session.isAttachedHere();

@@ -4,13 +4,16 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.journal.JournalRecord;
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
@@ -66,9 +69,8 @@ final class HostService implements HostOperations {
    * @param stats the metrics of this node
    */
   HostService(HostOptions settings, KnownTypes types, LocalObjects objects, Directory directory, Supplier<String> ids,
-      Supplier<Stats> stats, HostOverview overview, Clock clock) {
-    this(settings, types, objects, directory, ids,
-        new StandIns(objects, directory, () -> anonymous(directory, ids), clock),
+      StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
+    this(settings, types, objects, directory, ids, standIns,
         new Backups(settings.getJournal(), ids, clock), stats, overview, false, Call.NO_DEADLINE, null);
   }
 
@@ -101,14 +103,15 @@ final class HostService implements HostOperations {
         alone, call.deadlineMs(), call.caller().session());
   }
 
-  private static String anonymous(Directory directory, Supplier<String> ids) {
-    return ANONYMOUS_PREFIX + directory.nodeId() + "." + ids.get();
-  }
-
   /** What objects of that type can do; null when the type is not known here. */
   TypeModel model(String type) {
     ObjectType known = types.find(type);
     return known == null ? null : known.model();
+  }
+
+  /** As {@link KnownTypes#callsIn}. */
+  List<ObjectCall> callsIn(Call call) {
+    return types.callsIn(call);
   }
 
   /** Runs a call of the host itself. */
@@ -155,9 +158,10 @@ final class HostService implements HostOperations {
         return retry(TRIES, () -> ofOtherType(type, name, wanted));
       }
       CreateOptions wanted = CreateOptions.of(type, options);
-      DictValue complete = known.completeOptions(wanted.own());
-      boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable());
-      String id = name.orElseGet(() -> anonymous(directory, ids));
+      DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
+      boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
+          || known.isReplicated() && name.isPresent() && wanted.durable().isEmpty() && directory.control().isPresent();
+      String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
           () -> known.create(complete), loop);
       return name.isEmpty() ? made(maker.get().entry()) : retry(TRIES, () -> findOrMake(id, type, wanted, maker));
@@ -200,7 +204,7 @@ final class HostService implements HostOperations {
 
   private Future<Created> createHere(String name, String type, DictValue options, ObjectType known, Throwable refusal) {
     CreateOptions wanted = CreateOptions.of(type, options);
-    DictValue complete = known.completeOptions(wanted.own());
+    DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
     return wanted.durable().orElse(false) ? Future.failedFuture(refusal)
         : claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
             null), at -> Future.failedFuture(LocalObjects.gone(name)));
@@ -258,10 +262,14 @@ final class HostService implements HostOperations {
     return standIns.make(type, wanted, deadlineMs).compose(made -> {
       WorkerObject object = made.orElseThrow(() -> unknownType(type));
       Supplier<LocalObjects.Registered> maker = () ->
-          standIns.standIn(name.orElseGet(() -> anonymous(directory, ids)), object, wanted.ttlMs());
+          standIns.standIn(name.orElseGet(standIns::anonymous), object, wanted.ttlMs());
       Future<Created> created = name.isEmpty() ? made(maker.get().entry()) : claim(name.get(), maker, owner ->
           Future.failedFuture(LocalObjects.gone(name.get()))); // somebody else was faster: looks for it again
-      return created.onFailure(e -> object.forget());
+      return created.onFailure(e -> {
+        if (!(e instanceof Unknown)) { // else the next owner may have its stand-in
+          object.forget();
+        }
+      });
     });
   }
 
@@ -286,7 +294,7 @@ final class HostService implements HostOperations {
       if (!object.type().name().equals(type)) {
         throw new WrongType(other + "is a " + object.type().name() + ", not a " + type);
       }
-      if (wanted.durable().isPresent() && wanted.durable().get() != entry.lasts) {
+      if (wanted.durable().isPresent() && wanted.durable().get() != (entry.lasts && object.type().canLast())) {
         throw new WrongType(other + "has durability=" + CreateOptions.durability(entry.lasts) + ", not "
             + CreateOptions.durability(!entry.lasts) + "; leave the option out, or use another name");
       }
@@ -419,6 +427,11 @@ final class HostService implements HostOperations {
     return Future.succeededFuture(stats.get());
   }
 
+  @Override
+  public Future<List<String>> reload() {
+    return settings.getReload().get();
+  }
+
   // ---------------------------------------------------------------- who uses it
 
   @Override
@@ -481,6 +494,17 @@ final class HostService implements HostOperations {
     String owner = cluster.owner().orElseThrow(() -> new Unavailable(cluster.status().summary()));
     return alone ? Future.failedFuture(new Unavailable("another host owns the objects of the cluster now; try again"))
         : ask(owner, operation, arguments);
+  }
+
+  /** {@link Router} makes it a call of the first object. */
+  @Override
+  public Future<List<Value>> batch(List<BatchedCall> calls) {
+    throw new IllegalStateException("a batch runs in its objects");
+  }
+
+  /** Whether a type has an operation of this name that takes a call to make later. */
+  boolean plansCalls(String operation) {
+    return types.planCalls(operation);
   }
 
   // ---------------------------------------------------------------- backups

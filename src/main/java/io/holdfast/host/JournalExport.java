@@ -31,11 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes the present state of a journal as lines of text. It restores all objects first, as a starting host does, and
  * needs as much memory; the lines are written one by one.
  */
+@ApiStatus.Internal
 public final class JournalExport {
   private final StoppedJournal journal;
   private final Collection<ObjectType> types;

@@ -38,11 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Makes a journal from an export. It checks every line, and applies the changes of objects whose types are known. The
  * journal becomes visible to hosts only when the whole export was imported.
  */
+@ApiStatus.Internal
 public final class JournalImport {
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;

@@ -19,7 +19,7 @@ final class KeptSessions {
   private final Map<String, SessionOpened> opened = new ConcurrentHashMap<>();
   private final Map<String, Set<Long>> drops = new ConcurrentHashMap<>(); // calls that dropped an object
   private final Map<String, Long> floors = new ConcurrentHashMap<>(); // of all sessions, also of those without a lease
-  private final EndedSessions ended = new EndedSessions();
+  private final EndedSessions ended = new EndedSessions(); // an object that forgets one still names it in a turn
 
   void opened(SessionOpened session) {
     opened.put(session.session(), session);
@@ -43,7 +43,9 @@ final class KeptSessions {
   /** The sessions had the answers of all their calls below these numbers. */
   void progress(List<Progress> progress) {
     for (Progress one : progress) {
-      floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
+      if (!ended.has(one.session())) {
+        floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
+      }
     }
   }
 
@@ -51,7 +53,7 @@ final class KeptSessions {
     return opened.values();
   }
 
-  /** The sessions that objects know, though the journal does not: they live as long as their connections. */
+  /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
   List<String> known() {
     return floors.keySet().stream().filter(id -> !opened.containsKey(id)).toList();
   }
@@ -79,5 +81,6 @@ final class KeptSessions {
     opened.clear();
     drops.clear();
     floors.clear();
+    ended.clear();
   }
 }

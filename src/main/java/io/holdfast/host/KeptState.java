@@ -19,10 +19,11 @@ import io.holdfast.journal.StoredRecord.KeptDrop;
 import io.holdfast.journal.StoredRecord.KeptFacts;
 import io.holdfast.journal.StoredRecord.Turn;
 import io.holdfast.object.CallMeter;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.ObjectVerticle.HostServices;
+import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.ObjectsInUse;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -43,23 +44,25 @@ import java.util.function.Predicate;
  */
 final class KeptState implements Replica {
   private final KnownTypes types;
-  private final HostServices services;
+  private final ObjectServices services;
   private final SessionTable sessions;
   private final LocalObjects objects;
+  private final StandIns standIns;
   private final KeptSessions keptSessions = new KeptSessions(); // until they are served, as are these:
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation, until they are served
   private final AtomicLong facts = new AtomicLong();
-  private Ownership ownership = owns -> { };
+  private OwnerListener ownership = owns -> { };
   private boolean owns; // guarded by this
 
   /** Learns whether this host decides. */
-  interface Ownership {
+  interface OwnerListener {
     /** Called on any thread; must return soon. */
     void changed(boolean owns);
   }
 
-  /** @param objects null if the objects will not be called */
-  KeptState(KnownTypes types, HostServices services, SessionTable sessions, LocalObjects objects) {
+  /** @param objects null if the objects will not be called, and so is {@code standIns} */
+  KeptState(KnownTypes types, ObjectServices services, SessionTable sessions, LocalObjects objects, StandIns standIns) {
+    this.standIns = standIns;
     this.types = types;
     this.services = services;
     this.sessions = sessions;
@@ -70,14 +73,13 @@ final class KeptState implements Replica {
   static KeptState withoutHost(Collection<ObjectType> types) {
     Journal nowhere = new MemoryJournal(() -> 0);
     SessionTable sessions = new SessionTable(null, null, null, 0, 0, nowhere); // opens none, so it needs no clock
-    return new KeptState(new KnownTypes(types), new HostServices(nowhere, nowhere, sessions, new ObjectLimits(),
+    return new KeptState(new KnownTypes(types), new ObjectServices(nowhere, nowhere, sessions, new ObjectLimits(),
         () -> false, type -> CallMeter.NONE, new ObjectsInUse(),
-        object -> Future.failedFuture(new Unavailable("no host runs"))), sessions,
-        null);
+        object -> Future.failedFuture(new Unavailable("no host runs")), object -> null), sessions, null, null);
   }
 
   /** To be set before the journal starts. */
-  void tell(Ownership listener) {
+  void tell(OwnerListener listener) {
     ownership = listener;
   }
 
@@ -140,20 +142,23 @@ final class KeptState implements Replica {
 
   /** Ignores an object that was already restored from a snapshot. */
   private void restore(Made made) {
-    restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
+    if (standIns != null || !StandIns.needsWorkers(made)) {
+      restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
+    }
   }
 
   /** Makes the object of its records. It stays dormant if there is no class that can be made. */
   private RestoredObject load(Made made, StoredObject stored) {
     ObjectType type = types.find(made.type());
-    if (type == null) {
+    boolean isStandIn = HostNotes.isStandIn(made);
+    if (!isStandIn && type == null) {
       return new Dormant(made, stored, "no class of the type '" + made.type() + "' is deployed here");
-    } else if (!type.canLast()) {
+    } else if (!isStandIn && !type.isReplicated()) {
       return new Dormant(made, stored, "its class has no state form, but the class that wrote it had; implement "
           + "StateForm");
     }
     try {
-      Loaded object = new Loaded(made, make(made, type));
+      Loaded object = new Loaded(made, isStandIn ? standIns.restore(made, services) : make(made, type));
       stored.read(object::replay);
       return object;
     } catch (RuntimeException | Error e) { // a user's constructor
@@ -208,7 +213,7 @@ final class KeptState implements Replica {
     latest.values().forEach(objects::restore);
     restored.clear();
     objects.serve();
-    objects.wakeAll();
+    sessions.restoring(objects.wakeAll());
     ownership.changed(true);
   }
 
@@ -224,7 +229,8 @@ final class KeptState implements Replica {
     facts.set(0);
     if (owns) {
       owns = false;
-      objects.disown(new Unavailable("another host owns the objects of the cluster now; repeat the call"));
+      objects.disown(new Unavailable("the call did not run: another host owns the objects of the cluster "
+          + "now; repeat the call"));
       sessions.disown();
     }
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Origin;
 import io.holdfast.value.DictValue;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -52,7 +54,12 @@ final class LinkMessage {
   static final String CHECK = "check";
   /** I know nothing of this call of yours. */
   static final String FORGOTTEN = "forgotten";
+  /** I do not know messages of this type, so I have done nothing. */
+  static final String UNKNOWN_TYPE = "unknown_type";
   static final String MALFORMED = "malformed";
+
+  /** Their numbers are those of calls that the other node has made. */
+  private static final Set<String> ANSWERS = Set.of(RESULT, ERR, NOT_HERE, MOVED, FORGOTTEN, UNKNOWN_TYPE);
 
   private static final byte[] TYPE = Json.ascii("{\"type\":");
 
@@ -66,8 +73,12 @@ final class LinkMessage {
   HoldfastException failure;
   /** Of {@link #NOT_HERE}: the node that has the object; null if the other side does not know. */
   String at;
+  /** Of {@link #UNKNOWN_TYPE}: the type. */
+  String unknown = "";
   /** Of {@link #MOVED}. */
   boolean mayHaveRun;
+  /** Of a call: {@link Call#confirms}. Of a result: {@link Call#isToConfirm}. */
+  boolean confirms;
 
   private LinkMessage() {
   }
@@ -84,8 +95,9 @@ final class LinkMessage {
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws MalformedValue when an argument is nested too deep
    */
-  static Buffer call(long id, CallData call, long nowMs) {
-    FrameOutput out = field(begin(CALL, id), "object").text(call.target().name());
+  static Buffer call(long id, Call made, long nowMs) {
+    CallData call = made.data();
+    FrameOutput out = field(confirms(begin(CALL, id), made.confirms()), "object").text(call.target().name());
     if (call.caller().session() != null) {
       field(out, "session").text(call.caller().session());
     }
@@ -106,9 +118,22 @@ final class LinkMessage {
     return end(field(begin(MOVED, id), "ran").value(Value.of(mayHaveRun)));
   }
 
+  /** @param type of the message that this node does not know */
+  static Buffer unknownType(long id, String type) {
+    return end(field(begin(UNKNOWN_TYPE, id), "of").text(HoldfastException.shortened(type)));
+  }
+
+  static boolean isAnswer(String type) {
+    return ANSWERS.contains(type);
+  }
+
   /** Throws as {@link #call}. */
-  static Buffer result(long id, Value result) {
-    return end(field(begin(RESULT, id), "result").value(result));
+  static Buffer result(long id, Value result, boolean toConfirm) {
+    return end(field(confirms(begin(RESULT, id), toConfirm), "result").value(result));
+  }
+
+  private static FrameOutput confirms(FrameOutput out, boolean isSo) {
+    return isSo ? field(out, "confirms").value(Value.of(true)) : out;
   }
 
   /** Throws as {@link #call}. */
@@ -183,6 +208,8 @@ final class LinkMessage {
         case "id", "address" -> id = in.getValueAsLong();
         case "object" -> object = in.getText();
         case "at" -> at = in.getText();
+        case "of" -> unknown = in.getText();
+        case "confirms" -> confirms = in.getBooleanValue();
         case "ran" -> mayHaveRun = in.getBooleanValue();
         case "session" -> fields.session = in.getText();
         case "origin" -> fields.origin = origin((ListValue) ValueJson.read(in));

@@ -4,10 +4,14 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.RestoredObject.Dormant;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.QuotaAccount;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -17,6 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class LocalObject {
   final String name;
+  final String creator; // the user; null for none
+  List<QuotaAccount> accounts; // guarded by the Quotas; null while they do not know the object
   final boolean lasts; // the journal keeps it
   final Promise<ObjectVerticle> made = Promise.promise();
   final Promise<Void> deployed = Promise.promise(); // or failed; may not be durable yet
@@ -26,7 +32,8 @@ final class LocalObject {
   final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
   volatile Future<String> deployment;
 
-  LocalObject(String name, boolean lasts) {
+  LocalObject(String name, DictValue options, boolean lasts) {
+    creator = HostNotes.creator(options);
     this.name = name;
     this.lasts = lasts;
   }

@@ -12,6 +12,7 @@ import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.QuotaUse;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The objects that live in this JVM, by name. Each is a deployed verticle. Thread-safe. */
 final class LocalObjects {
@@ -37,8 +39,9 @@ final class LocalObjects {
 
   private final Vertx vertx;
   private final Context root;
-  private final ObjectVerticle.HostServices shared;
-  private final int maxObjects;
+  private final ObjectVerticle.ObjectServices shared;
+  private final Quotas quotas = new Quotas();
+  private volatile int maxObjects;
   // Two maps: calls look up in the first, which has only what is running; the second has order, for listings.
   private final ConcurrentHashMap<String, ObjectVerticle> running = new ConcurrentHashMap<>();
   private final ConcurrentSkipListMap<String, LocalObject> entries = new ConcurrentSkipListMap<>();
@@ -47,11 +50,27 @@ final class LocalObjects {
   private volatile boolean serving; // what was kept has its names
   private volatile HoldfastException ended; // why nothing is made any more
 
-  LocalObjects(Vertx vertx, ObjectVerticle.HostServices shared, int maxObjects) {
+  LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, int maxObjects) {
     this.vertx = vertx;
     this.root = ((VertxInternal) vertx).createEventLoopContext();
     this.shared = shared;
     this.maxObjects = maxObjects;
+  }
+
+  int maxObjects() {
+    return maxObjects;
+  }
+
+  void setMaxObjects(int most) {
+    maxObjects = most;
+  }
+
+  void setQuotas(List<Quota> all) {
+    quotas.set(all, entries.values());
+  }
+
+  List<QuotaUse> quotas() {
+    return quotas.use();
   }
 
   /** The running object with this name; null if there is none. */
@@ -97,7 +116,7 @@ final class LocalObjects {
    */
   Registered make(String name, ObjectType type, DictValue options, long ttlMs, boolean lasts,
       Supplier<SharedObject<?>> factory, EventLoop loop) {
-    LocalObject mine = new LocalObject(name, lasts);
+    LocalObject mine = new LocalObject(name, options, lasts);
     HoldfastException over = serving || ended != null ? ended
         : new Unavailable("'" + name + "' was not made: this host is starting; try again in a moment");
     if (over != null) {
@@ -130,8 +149,9 @@ final class LocalObjects {
       return new Unavailable(refused + "the host's memory is nearly full; drop objects, or give the host a larger "
           + "heap (-Xmx)");
     }
-    return objects <= maxObjects ? null : new TooLarge(refused + "this host has " + maxObjects
-        + " objects, its limit; drop some or raise limits.objects");
+    String ofLimits = objects <= maxObjects ? quotas.admit(entry)
+        : "this host has " + maxObjects + " objects, its limit; drop some or raise limits.objects";
+    return ofLimits == null ? null : new TooLarge(refused + ofLimits);
   }
 
   private Future<ObjectVerticle> deploy(LocalObject entry, ObjectType type, DictValue options, long ttlMs,
@@ -175,6 +195,7 @@ final class LocalObjects {
 
   private Future<ObjectVerticle> deploy(LocalObject entry, ObjectVerticle verticle, long ttlMs) {
     entry.verticle = verticle;
+    quotas.charge(entry);
     // Uses a context without a verticle. Otherwise an object created by a user's verticle would end with that verticle.
     Promise<String> deployed = Promise.promise();
     root.runOnContext(go -> vertx.deployVerticle(verticle).onComplete(deployed));
@@ -207,10 +228,12 @@ final class LocalObjects {
 
   /** Registers a restored object under its name. It is deployed when it is called. */
   void restore(RestoredObject object) {
-    LocalObject entry = new LocalObject(object.made().object(), true);
+    LocalObject entry = new LocalObject(object.made().object(), object.made().options(), true);
     restore(entry, object);
     if (entries.putIfAbsent(entry.name, entry) == null) {
       count.incrementAndGet();
+      quotas.restore(entry);
+      quotas.charge(entry);
     }
   }
 
@@ -240,14 +263,13 @@ final class LocalObjects {
   }
 
   /** Deploys all restored objects, a few at a time, so that their timers run. */
-  void wakeAll() {
+  Future<?> wakeAll() {
     Iterator<LocalObject> all = entries.values().iterator();
-    for (int i = 0; i < WOKEN_AT_ONCE; i++) {
-      wakeNext(all);
-    }
+    return Future.all(Stream.generate(() -> Future.<Void>future(done -> wakeNext(all, done))).limit(WOKEN_AT_ONCE)
+        .toList());
   }
 
-  private void wakeNext(Iterator<LocalObject> all) {
+  private void wakeNext(Iterator<LocalObject> all, Promise<Void> done) {
     LocalObject next;
     synchronized (all) {
       do {
@@ -255,7 +277,9 @@ final class LocalObjects {
       } while (next != null && next.wake.get() == null);
     }
     if (next != null && ended == null) {
-      next.made().onComplete(woken -> root.runOnContext(later -> wakeNext(all)));
+      next.made().onComplete(woken -> root.runOnContext(later -> wakeNext(all, done)));
+    } else {
+      done.complete();
     }
   }
 
@@ -269,6 +293,7 @@ final class LocalObjects {
   private void forget(LocalObject entry) {
     if (entries.remove(entry.name, entry)) {
       count.decrementAndGet();
+      quotas.release(entry);
     }
   }
 

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
+import io.holdfast.model.Names;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ final class LoneDirectory implements Directory {
   @Override
   public void call(Call call) {
     String name = call.target().name();
-    call.fail(Router.notFound(call, hasEntrances.getAsBoolean() ? noSuchObject(name)
+    call.fail(Router.notFound(call, hasEntrances.getAsBoolean() || Names.isAnonymous(name) ? noSuchObject(name)
         : new NoSuchObject("no object is called '" + HoldfastException.shortened(name) + "' in this JVM, which is not "
             + "connected to any other. Create it first, or connect to the JVM that has it: "
             + "SharedObjects.connect(vertx, \"host:7870\", key)")));
@@ -103,7 +104,10 @@ final class LoneDirectory implements Directory {
   }
 
   static NoSuchObject noSuchObject(String name) {
-    return new NoSuchObject("no object is called '" + HoldfastException.shortened(name)
-        + "'; create it first, or list the objects with 'holdfast ls'");
+    return new NoSuchObject(Names.isAnonymous(name) ? "the object '" + HoldfastException.shortened(name)
+        + "' no longer exists. It had no name, so it lived in the memory of a host that was restarted since, or it was "
+        + "dropped. Make a new one; objects with a name can outlive their host"
+        : "no object is called '" + HoldfastException.shortened(name) + "'; create it first, or list the objects with "
+            + "'holdfast ls'");
   }
 }

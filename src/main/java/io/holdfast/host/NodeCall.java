@@ -17,11 +17,18 @@ final class NodeCall extends Call {
 
   private final RemoteNode from;
   private final long id;
+  private final boolean confirms;
 
-  NodeCall(RemoteNode from, long id, CallData data) {
+  NodeCall(RemoteNode from, long id, CallData data, boolean confirms) {
     super(data);
     this.from = from;
     this.id = id;
+    this.confirms = confirms;
+  }
+
+  @Override
+  public boolean confirms() {
+    return confirms;
   }
 
   /** The node that makes the call. */
@@ -36,7 +43,7 @@ final class NodeCall extends Call {
       return null;
     }
     try {
-      LinkMessage.result(id, result);
+      LinkMessage.result(id, result, true);
       return null;
     } catch (FrameTooLong | MalformedValue e) {
       return new TooLarge(this + " had no effect: its answer is " + e.getMessage() + ", the limit between nodes. Ask "
@@ -58,7 +65,7 @@ final class NodeCall extends Call {
   protected void answered(Value result, HoldfastException failure) {
     Buffer frame;
     try {
-      frame = failure == null ? LinkMessage.result(id, result) : LinkMessage.failure(id, failure);
+      frame = failure == null ? LinkMessage.result(id, result, isToConfirm()) : LinkMessage.failure(id, failure);
     } catch (FrameTooLong | MalformedValue e) {
       frame = LinkMessage.failure(id, new TooLarge(this + " has run, but its answer is " + e.getMessage()
           + ", the limit between nodes; request it in parts"));

@@ -201,7 +201,7 @@ final class NodeLink {
     } else if (message.call == null) {
       remote.answer(message.id, LinkMessage.failure(message.id, message.failure));
     } else {
-      receiveCall(remote, remote.newCall(message.id, message.call));
+      receiveCall(remote, remote.newCall(message));
     }
   }
 

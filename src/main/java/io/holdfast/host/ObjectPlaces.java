@@ -15,6 +15,9 @@ import java.util.function.Predicate;
  * {@code ~node.random}. Thread-safe.
  */
 final class ObjectPlaces {
+  /** In place of a node, in the names of anonymous objects that the log keeps. */
+  static final String OWNER = "owner";
+
   private static final int MOST_REMEMBERED = 100_000;
   private static final int MOST_LOST = 100_000;
 
@@ -26,6 +29,16 @@ final class ObjectPlaces {
   ObjectPlaces(String nodeId, Predicate<String> isMember) {
     this.nodeId = nodeId;
     this.isMember = isMember;
+  }
+
+  /** The name of an anonymous object. */
+  static String anonymous(String node, String id) {
+    return "~" + node + "." + id;
+  }
+
+  /** Whether the name itself says which node has the object, so that the owner need not be asked. */
+  static boolean saysNode(String name) {
+    return Names.isAnonymous(name) && !nodeOfAnonymous(name).equals(OWNER);
   }
 
   private static String nodeOfAnonymous(String name) {

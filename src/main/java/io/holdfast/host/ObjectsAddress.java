@@ -47,7 +47,17 @@ final class ObjectsAddress {
   private final Handler<DeliveryContext<Object>> shortcut = this::takeHere;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   // Sessions of this address have no connection: each renewal attaches and detaches, which restarts the lease.
-  private final Session.Attachment renewal = Future::succeededFuture;
+  private final Session.Attachment renewal = new Session.Attachment() {
+    @Override
+    public Future<Void> displaced() {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public boolean isConnection() {
+      return false;
+    }
+  };
 
   ObjectsAddress(Vertx vertx, Router router, SessionTable sessions, Clock clock, String nodeId, boolean ownsObjects) {
     this.vertx = vertx;

@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallData;
 import io.holdfast.object.Clock;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.wire.FrameOutput.FrameTooLong;
@@ -28,6 +27,8 @@ final class RemoteNode {
   static final int MOST_IN_FLIGHT = 10_000;
   private static final Logger log = LoggerFactory.getLogger(NodeLink.class);
   private static final long DEADLINE_GRACE_MS = 1_000;
+  /** How soon an answer is sent again that could not leave. */
+  private static final long RESEND_MS = 100;
   /** How long a call waits for a node that is no member: it may be about to join. */
   private static final long STRANGER_MS = 3_000;
 
@@ -118,7 +119,7 @@ final class RemoteNode {
     long nowMs = clock.nowMs();
     Buffer frame;
     try {
-      frame = LinkMessage.call(id, call.data(), nowMs);
+      frame = LinkMessage.call(id, call, nowMs);
     } catch (MalformedValue e) {
       call.fail(new BadArguments("an argument of " + call + " cannot be sent: " + e.getMessage()));
       return;
@@ -149,7 +150,12 @@ final class RemoteNode {
   void receive(LinkMessage message) {
     long id = message.id;
     switch (message.type) {
-      case LinkMessage.RESULT -> answered(id, sent -> sent.call.succeed(message.result));
+      case LinkMessage.RESULT -> answered(id, sent -> {
+        if (message.confirms) {
+          sent.call.toConfirm();
+        }
+        sent.call.succeed(message.result);
+      });
       case LinkMessage.ERR -> answered(id, sent -> sent.call.fail(message.failure));
       case LinkMessage.NOT_HERE -> answered(id, sent -> sent.fate.notHere(message.at));
       case LinkMessage.MOVED -> answered(id, sent -> sent.fate.lost(message.mayHaveRun, "node " + node
@@ -166,8 +172,15 @@ final class RemoteNode {
           call.cancel();
         }
       }
-      default -> log.warn("{}: a message from {} of type '{}' was dropped: {}", nodeId, node, message.type,
-          String.valueOf(message.failure));
+      case LinkMessage.UNKNOWN_TYPE -> {
+        if (!LinkMessage.isAnswer(message.unknown)) {
+          answered(id, sent -> sent.call.fail(new Unavailable(sent.call + " did not run: the version of Holdfast at "
+              + "node " + node + " does not know messages of the type '" + message.unknown + "'; update that host")));
+        }
+      }
+      case LinkMessage.MALFORMED -> log.warn("{}: a message from {} was dropped: {}", nodeId, node,
+          message.failure.getMessage());
+      default -> outbox.add(LinkMessage.unknownType(id, message.type));
     }
   }
 
@@ -213,22 +226,35 @@ final class RemoteNode {
   /** The event bus has not written the message, at least not whole: the other node cannot have read it. */
   private void notSent(Buffer frames, Throwable why) {
     log.debug("{}: {} bytes to {} were not sent: {}", nodeId, frames.length(), node, why.toString());
-    LinkMessage.readAll(frames, clock.nowMs(), message -> {
-      if (message.type.equals(LinkMessage.CALL)) {
-        answered(message.id, unsent -> unsent.fate.lost(false, "node " + node + " cannot be reached; " + unsent.call
-            + " did not run"));
-      } else if (message.type.equals(LinkMessage.CHECK)) {
-        forgotten(message.id);
-      }
-    });
+    int end;
+    for (int begin = 0; begin < frames.length(); begin = end) {
+      end = begin + Integer.BYTES + frames.getInt(begin);
+      Buffer frame = frames.slice(begin, end);
+      LinkMessage.readAll(frame, clock.nowMs(), message -> notSent(message, frame));
+    }
+  }
+
+  private void notSent(LinkMessage message, Buffer frame) {
+    if (message.type.equals(LinkMessage.CALL)) {
+      answered(message.id, unsent -> unsent.fate.lost(false, "node " + node + " cannot be reached; " + unsent.call
+          + " did not run"));
+    } else if (message.type.equals(LinkMessage.CHECK)) {
+      forgotten(message.id);
+    } else { // an answer, mostly: nobody else can give it
+      clock.after(RESEND_MS, () -> {
+        if (gone == null) {
+          outbox.add(frame);
+        }
+      });
+    }
   }
 
   // ---------------------------------------------------------------- calls of the other node
 
   /** A call of the other node, which is under way here until it is answered. */
-  NodeCall newCall(long id, CallData data) {
-    NodeCall call = new NodeCall(this, id, data);
-    incoming.put(id, call);
+  NodeCall newCall(LinkMessage message) {
+    NodeCall call = new NodeCall(this, message.id, message.call, message.confirms);
+    incoming.put(message.id, call);
     return call;
   }
 

@@ -2,23 +2,33 @@ package io.holdfast.host;
 
 import io.holdfast.access.Principal;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Sends every call of every entrance to the place where it runs: the host itself, an object of this JVM, or another
  * node. Thread-safe. The answer may come on any thread.
  */
+@ApiStatus.Internal
 public final class Router {
   private final LocalObjects objects;
   private final Directory directory;
@@ -45,6 +55,8 @@ public final class Router {
   public void call(Call call, Principal who) {
     if (who == Principal.TRUSTED) {
       call(call);
+    } else if (isBatch(call)) {
+      atFirstObject(call, batch -> accessFilter.call(batch, who));
     } else {
       accessFilter.call(call, who);
     }
@@ -52,7 +64,40 @@ public final class Router {
 
   /** Routes a call of trusted code, without checking permissions. */
   public void call(Call call) {
-    call(call, host);
+    if (isBatch(call)) {
+      atFirstObject(call, batch -> call(batch, host));
+    } else {
+      call(call, host);
+    }
+  }
+
+  private static boolean isBatch(Call call) {
+    return call.target().name().isEmpty() && call.operation().equals("batch");
+  }
+
+  /** A batch over several objects is a call of the first of them, which remembers its answer. */
+  private static void atFirstObject(Call call, Consumer<Call> next) {
+    try {
+      List<BatchedCall> calls = JointTurn.callsOf(call.arguments());
+      Optional<String> first = calls.stream().map(BatchedCall::object).min(Comparator.naturalOrder());
+      if (first.isEmpty()) {
+        call.succeed(Value.list());
+      } else if (first.get().isEmpty()) {
+        throw new BadArguments("a batch takes calls of objects, each with the name of its 'object'");
+      } else {
+        CallTarget target = new CallTarget(first.get(), JointTurn.incarnation(calls, first.get()));
+        next.accept(inPlaceOf(call, call.data().asking(target, JointTurn.OPERATION, JointTurn.arguments(calls))));
+      }
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+    }
+  }
+
+  /** A call whose answer is that of the original. */
+  static Call inPlaceOf(Call original, CallData data) {
+    PromisedCall inner = PromisedCall.inPlaceOf(original, data);
+    inner.answer().onSuccess(original::succeed).onFailure(e -> original.fail((HoldfastException) e));
+    return inner;
   }
 
   /** @param service runs the host's own operations for this caller */
@@ -135,7 +180,7 @@ public final class Router {
       if (running.lasts() && !directory.takes(call)) {
         return false;
       }
-      sessions.admit(call, () -> running.dispatch(call));
+      sessions.admit(call, () -> dispatch(call, running));
       return true;
     }
     if (name.isEmpty()) {
@@ -147,10 +192,34 @@ public final class Router {
       return false;
     }
     if (beingMade != null) {
-      beingMade.made().onSuccess(made -> sessions.admit(call, () -> made.dispatch(call)))
+      beingMade.made().onSuccess(made -> sessions.admit(call, () -> dispatch(call, made)))
           .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
     }
     return beingMade != null;
+  }
+
+  private void dispatch(Call call, ObjectVerticle object) {
+    if (!call.operation().equals(JointTurn.OPERATION)) {
+      object.dispatch(call);
+      return;
+    }
+    JointTurn batch;
+    try {
+      batch = new JointTurn(call, name -> besides(object, name));
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+      return;
+    }
+    object.dispatch(batch);
+  }
+
+  /** Another object for a batch. Fails if it does not live here. */
+  private Future<ObjectVerticle> besides(ObjectVerticle first, String name) {
+    LocalObject entry = objects.entry(name);
+    return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
+        directory.decides() && directory.placeOf(name).isEmpty() ? LoneDirectory.noSuchObject(name)
+            : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
+                + "', so they cannot be in one batch; make both durable, or call them one by one")));
   }
 
   /** Starts to accept calls, after the journal was read. */

@@ -15,20 +15,33 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The identity and lease of a client. A session lives while a connection or a local client is attached to it, and for
  * its lease afterwards. {@link SessionTable} opens and ends sessions. Thread-safe.
  */
+@ApiStatus.Internal
 public final class Session {
   /** Keeps a session alive. A session has one attachment, the newest. */
   public interface Attachment {
     /**
-     * A newer connection has resumed the session: this one must stop using it.
+     * A newer connection has resumed the session, or the cluster has ended it: this one must stop using it.
      *
      * @return completes when it makes no more calls
      */
     Future<Void> displaced();
+
+    /** Whether the client is gone when this is. Else only its lease tells. */
+    default boolean isConnection() {
+      return true;
+    }
+
+    /** Whether the client still asks something now and then. Without a connection, it may leave without a word. */
+    default boolean isInUse() {
+      return true;
+    }
 
     /** Somebody has ended the session by hand: the client must learn it. Callable from any thread. */
     default void ended(Denied why) {
@@ -43,7 +56,9 @@ public final class Session {
   private final Set<SessionLedger.Member> members = ConcurrentHashMap.newKeySet(4);
   private final OnceCalls onceCalls = new OnceCalls();
   private final Future<Void> kept;
+  private volatile boolean hasHadMembers;
   private volatile boolean ended;
+  private volatile boolean away; // known to have no connection anywhere
   private volatile long floor;
   private volatile ClientInfo client;
   private final long openedMs;
@@ -71,15 +86,12 @@ public final class Session {
     this.kept = kept;
   }
 
-  /**
-   * A session that another node keeps, or will say more of. It cannot be resumed here.
-   *
-   * @param leaseMs when it ends if nothing more is heard of it
-   */
-  static Session adopted(String id, long leaseMs, long nowMs) {
-    Session session = new Session(new SessionOpened(id, new byte[0], leaseMs, ""), ClientInfo.NONE, null,
+  /** A session that another node keeps, or will say more of. It cannot be resumed here. */
+  static Session adopted(String id, long nowMs) {
+    Session session = new Session(new SessionOpened(id, new byte[0], 0, ""), ClientInfo.NONE, null,
         Future.succeededFuture(), nowMs);
     session.adopted = true;
+    session.hasHadMembers = true; // else nobody would need to know it here
     return session;
   }
 
@@ -128,10 +140,33 @@ public final class Session {
     return attachment;
   }
 
+  /** Whether it is known to have no connection, at this node or another. */
+  boolean isAway() {
+    return away;
+  }
+
+  /** The node that keeps the session says so. */
+  synchronized void isAway(boolean now) {
+    if (attachment == null) { // else this node knows better
+      changePresence(now);
+    }
+  }
+
+  /** Members then ask for the latest, so it does not matter in which order they are told of two changes. */
+  private void changePresence(boolean nowAway) {
+    if (away != nowAway && !ended) {
+      away = nowAway;
+      members.forEach(member -> member.presenceChanged(id()));
+    }
+  }
+
   /** @return whether that was the attachment; now there is none */
   synchronized boolean release(Attachment gone) {
     boolean was = Objects.equals(attachment, gone) && !ended;
-    attachment = was ? null : attachment;
+    if (was) {
+      attachment = null;
+      changePresence(gone.isConnection());
+    }
     return was;
   }
 
@@ -243,12 +278,22 @@ public final class Session {
     }
   }
 
+  long floor() {
+    return floor;
+  }
+
   /** Runs a call that creates or drops an object. It runs once, however often it is sent. */
   Future<Value> once(long callId, String operation, Consumer<Promise<Value>> start) {
     return onceCalls.call(callId, operation, floor, start);
   }
 
+  /** Whether an object may have something of the session, or has had it. */
+  boolean hasHadMembers() {
+    return hasHadMembers;
+  }
+
   boolean enlist(SessionLedger.Member member) {
+    hasHadMembers = true;
     members.add(member);
     if (ended) { // whoever ended it may have missed this member
       members.remove(member);
@@ -281,26 +326,29 @@ public final class Session {
       lease.stop();
       lease = null;
     }
+    changePresence(false);
     return before;
   }
 
   /**
-   * The attachment is gone. The lease starts to run; a session without a lease ends.
+   * The attachment is gone. The session ends if it gets no other in time.
    *
-   * @param onExpiry runs when the lease is over and this has ended the session
+   * @param patienceMs how long it waits for one; 0 to end at once
+   * @param onExpiry runs when that time is over and this has ended the session
    * @return whether the session has ended now
    */
-  synchronized boolean detach(Attachment gone, Clock clock, Runnable onExpiry) {
+  synchronized boolean detach(Attachment gone, long patienceMs, Clock clock, Runnable onExpiry) {
     if (!Objects.equals(attachment, gone) || ended) {
       return false;
     }
     attachment = null;
-    if (leaseMs() == 0) {
+    if (patienceMs == 0) {
       ended = true;
       return true;
     }
+    changePresence(gone == null || gone.isConnection());
     long thisOne = ++leases;
-    lease = clock.after(leaseMs(), () -> {
+    lease = clock.after(patienceMs, () -> {
       if (expire(thisOne)) {
         onExpiry.run();
       }
@@ -331,9 +379,16 @@ public final class Session {
     return true;
   }
 
+  /** Has these members {@link SessionLedger.Member#settle settle} the calls. @return whether any has answered true */
+  Future<Boolean> settle(String operation, List<Value> calls, Predicate<SessionLedger.Member> which) {
+    List<Future<Boolean>> answers = members.stream().filter(which)
+        .map(member -> member.settle(id(), operation, calls)).toList();
+    return Future.join(answers).map(all -> answers.stream().anyMatch(Future::result));
+  }
+
   /** Tells all members that the session has ended. */
   void tellEnd() {
-    members.forEach(member -> member.sessionEnded(id()));
+    members.forEach(member -> member.sessionEnded(id(), floor));
     members.clear();
   }
 

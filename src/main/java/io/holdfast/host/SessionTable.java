@@ -13,6 +13,7 @@ import io.holdfast.model.Call;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.MessageDigest;
@@ -27,19 +28,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The sessions of clients. In a cluster, the owner of the objects has all of them, and the other nodes have those that
  * their own clients and objects need. Thread-safe.
  */
+@ApiStatus.Internal
 public final class SessionTable implements SessionLedger {
   /** How often objects are told which stored answers clients have received, and how many objects at a time. */
   static final long SWEEP_EVERY_MS = 1_000;
   private static final int SWEEP_MEMBERS = 2_000;
   private static final int ENDED_NAMES = 1_000;
+  private static final long LOOK_AT_DISK_MS = 100;
 
   private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
-  private volatile EndedSessions gone = new EndedSessions(); // in a cluster
+  private final EndedSessions gone = new EndedSessions(); // in a cluster
   private final AtomicInteger count = new AtomicInteger();
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -51,9 +55,10 @@ public final class SessionTable implements SessionLedger {
   private final Clock clock;
   private final Supplier<String> ids;
   private final Supplier<byte[]> secrets;
-  private final int maxSessions;
-  private final long longestLeaseMs;
+  private volatile int maxSessions;
+  private volatile long longestLeaseMs;
   private final Journal journal;
+  private volatile Future<?> restored = Future.succeededFuture();
   private volatile ClusterSessions cluster; // null if this host is alone
 
   /**
@@ -69,6 +74,11 @@ public final class SessionTable implements SessionLedger {
     this.secrets = secrets;
     this.maxSessions = maxSessions;
     this.longestLeaseMs = longestLeaseMs;
+  }
+
+  void setLimits(int most, long longestLease) {
+    maxSessions = most;
+    longestLeaseMs = longestLease;
   }
 
   /** From now on, the owner of the cluster's objects keeps the sessions. */
@@ -112,6 +122,11 @@ public final class SessionTable implements SessionLedger {
     return session;
   }
 
+  /** The same lease, or the longest that this host allows if that is shorter. */
+  long allowedLeaseMs(long leaseMs) {
+    return Math.min(leaseMs, longestLeaseMs);
+  }
+
   private Session add(SessionOpened opened, ClientInfo client, Session.Attachment attachment, Future<Void> kept) {
     if (count.incrementAndGet() > maxSessions) {
       count.decrementAndGet();
@@ -122,9 +137,30 @@ public final class SessionTable implements SessionLedger {
     return session;
   }
 
-  /** A session without a lease ends with its connection, so it need not be kept. */
+  /**
+   * A session without a lease ends with its connection, so it need not be kept. If the disk is full, the client need
+   * not wait either: it can read. Whatever it changes is kept after its session, and confirmed only then.
+   */
   Future<Void> keep(SessionOpened opened) {
-    return opened.leaseMs() == 0 ? Future.succeededFuture() : journal.append(opened, Runnable::run);
+    if (opened.leaseMs() == 0) {
+      return Future.succeededFuture();
+    }
+    Future<Void> kept = journal.append(opened, Runnable::run);
+    if (kept.isComplete()) {
+      return kept;
+    }
+    Promise<Void> keptOrStuck = Promise.promise();
+    kept.onSuccess(keptOrStuck::tryComplete).onFailure(keptOrStuck::tryFail);
+    waitUnlessStuck(keptOrStuck);
+    return keptOrStuck.future();
+  }
+
+  private void waitUnlessStuck(Promise<Void> kept) {
+    if (journal.isStuck()) {
+      kept.tryComplete();
+    } else if (!kept.future().isComplete()) {
+      clock.after(LOOK_AT_DISK_MS, () -> waitUnlessStuck(kept));
+    }
   }
 
   /**
@@ -173,19 +209,43 @@ public final class SessionTable implements SessionLedger {
     }
   }
 
+  /**
+   * Runs an operation about kept answers at every object that knows the session. Only the connection that has sent an
+   * answer knows its objects, so this is for the answers of earlier connections.
+   *
+   * @return whether any object has answered true
+   */
+  public Future<Boolean> settle(Session session, String operation, List<Value> calls) {
+    return isKeptHere() ? restored.compose(awake -> session.settle(operation, calls, member -> true))
+        : cluster.settle(session, operation, calls);
+  }
+
+  /** Objects from the journal enlist one after the other. @param all completes when the last one has */
+  void restoring(Future<?> all) {
+    restored = all;
+  }
+
   /** The connection broke, so the lease starts to run. Has no effect if a newer connection has resumed the session. */
   public void detach(Session session, Session.Attachment attachment) {
     if (isKeptHere() || session.leaseMs() == 0) {
-      detached(session, attachment);
+      detached(session, attachment, session.leaseMs());
     } else if (session.release(attachment)) {
-      cluster.detached(session.id());
-      giveAway(session);
+      cluster.detached(session.id(), session.floor(), attachment.isConnection());
+      leave(session);
     }
   }
 
-  private void detached(Session session, Session.Attachment attachment) {
-    if (session.detach(attachment, clock, () -> ended(session))) {
+  private void detached(Session session, Session.Attachment attachment, long patienceMs) {
+    if (session.detach(attachment, patienceMs, clock, () -> ended(session))) {
       ended(session);
+    }
+  }
+
+  /** The client uses the session at another node now, or will. Objects of this node still hear what becomes of it. */
+  void leave(Session session) {
+    giveAway(session);
+    if (sessions.get(session.id()) == session) {
+      cluster.enlist(List.of(session.id()));
     }
   }
 
@@ -205,7 +265,8 @@ public final class SessionTable implements SessionLedger {
   }
 
   private Future<Void> ended(Session session) {
-    if (cluster != null && isKeptHere()) {
+    boolean isKeptHere = isKeptHere();
+    if (cluster != null && isKeptHere) {
       gone.add(session.id());
     }
     if (sessions.remove(session.id(), session)) {
@@ -214,26 +275,34 @@ public final class SessionTable implements SessionLedger {
         endedNames.put(session.id(), session.client().name());
       }
     }
-    Future<Void> kept = session.isAdopted() ? Future.succeededFuture()
-        : !isKeptHere() ? cluster.end(session.id())
-        : session.leaseMs() == 0 ? Future.succeededFuture()
-        : journal.append(new SessionEnded(session.id()), Runnable::run);
+    Future<Void> kept = isKeptHere && isInJournal(session)
+        ? journal.append(new SessionEnded(session.id()), Runnable::run)
+        : isKeptHere || session.isAdopted() ? Future.succeededFuture() : cluster.end(session.id(), session.floor());
     // Its locks are released only then. Otherwise the session could exist after a restart and still hold them.
     kept.onComplete(done -> session.tellEnd());
     return kept;
+  }
+
+  /**
+   * Whether the journal must have the session's end. A session without a lease enters the journal with its first
+   * change. No restart of a single host brings it back, but the next owner of a cluster's objects would wait for its
+   * node.
+   */
+  private boolean isInJournal(Session session) {
+    return session.leaseMs() > 0 || cluster != null && session.hasHadMembers();
   }
 
   // ---------------------------------------------------------------- what was kept
 
   /** Takes over the sessions of the journal. Their leases start to run, until their nodes say that they are in use. */
   void serve(KeptSessions kept) {
-    gone = kept.ended();
+    gone.addAll(kept.ended());
     for (SessionOpened opened : kept.all()) {
-      Session session = adopt(opened.session(), 0);
+      Session session = adopt(opened.session());
       session.known(opened);
       session.advanceFloor(kept.floor(session.id()));
       kept.drops(session.id()).forEach(call -> session.onceCalls().restore(call, OnceCalls.DROP));
-      detached(session, null);
+      detached(session, null, session.leaseMs());
     }
     if (cluster != null) {
       kept.known().forEach(id -> expect(id).advanceFloor(kept.floor(id)));
@@ -247,8 +316,8 @@ public final class SessionTable implements SessionLedger {
 
   /** The node of the session will soon say that it lives. Otherwise it ends. */
   Session expect(String id) {
-    Session session = adopt(id, ClusterSessions.LONGEST_SILENCE_MS);
-    detached(session, null);
+    Session session = adopt(id);
+    detached(session, null, ClusterSessions.LONGEST_SILENCE_MS); // this node may know it already, and not its lease
     return session;
   }
 
@@ -277,16 +346,16 @@ public final class SessionTable implements SessionLedger {
   }
 
   /** The session that another node keeps, or will say more of. */
-  Session adopt(String id, long leaseMs) {
+  Session adopt(String id) {
     return sessions.computeIfAbsent(id, first -> {
       count.incrementAndGet();
-      return Session.adopted(id, leaseMs, clock.nowMs());
+      return Session.adopted(id, clock.nowMs());
     });
   }
 
   /** A client of this node has resumed a session that another node keeps. */
   private Session attachHere(SessionOpened opened, ClientInfo client, Session.Attachment attachment, int number) {
-    Session session = adopt(opened.session(), 0);
+    Session session = adopt(opened.session());
     session.client(client);
     session.known(opened);
     attach(session, attachment, number);
@@ -342,18 +411,18 @@ public final class SessionTable implements SessionLedger {
 
   /**
    * The node that keeps the session has ended it. A client of this node that still uses the session is disconnected: it
-   * learns that the session is lost when it tries to resume it.
+   * connects again, and then gets another session.
    */
-  void endAdopted(String id) {
+  void endAdopted(String id, long floor) {
     Session session = sessions.get(id);
     if (session == null || isKeptHere() && !session.isAdopted()) {
       return;
     }
-    if (!session.isAdopted() && session.leaseMs() > 0 && session.isAttachedHere()) {
-      session.attach(null).displaced();
-      end(session);
-    } else if (session.isAdopted()) {
-      end(session);
+    session.advanceFloor(floor);
+    Session.Attachment attachment = session.attachment();
+    end(session); // first: whoever hears of the end may look at the session
+    if (attachment != null) {
+      attachment.displaced();
     }
   }
 
@@ -436,6 +505,12 @@ public final class SessionTable implements SessionLedger {
   public boolean enlist(String session, Member member) {
     Session found = sessions.get(session);
     return found != null && found.enlist(member);
+  }
+
+  @Override
+  public boolean isAway(String session) {
+    Session found = sessions.get(session);
+    return found != null && found.isAway();
   }
 
   @Override

@@ -6,22 +6,28 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
+import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.StandIn;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.types.pool.HostedClass.HostedMethod;
@@ -43,12 +49,15 @@ import java.util.function.Supplier;
 
 /**
  * The classes that attached workers offer, as types of this host, and the stand-ins of their objects. A stand-in lives
- * on the node of the pool {@code workers}, and ends with the worker that has its object. Thread-safe.
+ * on the node of the pool {@code workers}, and ends with the worker that has its object. In a cluster both are in the
+ * log, so the next owner has them. Thread-safe.
  */
 final class StandIns {
   /** Types are never forgotten, because their metrics are not. */
   private static final int MOST_TYPES = 1_000;
   private static final int MOST_METHODS = 1_000;
+  /** Before the name of a type, it asks for the class of a worker even if the host has a type of that name. */
+  private static final String OF_WORKER = "worker:";
   private static final CallTarget POOL = CallTarget.of(SharedPool.WORKERS);
   private static final TypeModel MODEL = TypeModel.of(SharedPool.class);
 
@@ -57,7 +66,7 @@ final class StandIns {
 
   private final LocalObjects objects;
   private final Directory directory;
-  private final Supplier<String> anonymous;
+  private final Supplier<String> ids;
   private final Clock clock;
   private final Map<String, KnownClass> classes = new ConcurrentHashMap<>();
   private final Map<String, Future<Void>> making = new ConcurrentHashMap<>(); // by the name of the object
@@ -66,20 +75,30 @@ final class StandIns {
   private record KnownClass(HostedClass described, ObjectType type) {
   }
 
-  /** @param anonymous gives names for objects without one */
-  StandIns(LocalObjects objects, Directory directory, Supplier<String> anonymous, Clock clock) {
+  /** Where an object lives, and what it can do: the option {@link HostNotes#PLACE}. */
+  record WorkerPlace(HostedObject object, HostedClass described) {
+  }
+
+  /** @param ids makes unguessable ids */
+  StandIns(LocalObjects objects, Directory directory, Supplier<String> ids, Clock clock) {
     this.objects = objects;
     this.directory = directory;
-    this.anonymous = anonymous;
+    this.ids = ids;
     this.clock = clock;
   }
 
   // ---------------------------------------------------------------- the pool
 
+  /** Whether the object is of no use without the workers that are attached now, as in a backup. */
+  static boolean needsWorkers(Made object) {
+    return object.type().equals(MODEL.name()) || HostNotes.isStandIn(object);
+  }
+
   /** Null when it lives on another node, or nowhere. */
-  private ObjectVerticle pool() {
-    ObjectVerticle named = objects.running(SharedPool.WORKERS);
-    return named != null && named.runtime().type().model().declaration() == SharedPool.class ? named : null;
+  private LocalObject pool() {
+    LocalObject named = objects.entry(SharedPool.WORKERS);
+    ObjectVerticle verticle = named == null ? null : named.verticle;
+    return verticle != null && verticle.runtime().type().name().equals(MODEL.name()) ? named : null;
   }
 
   /** Whether their pool lives on this node, which then has the stand-ins. */
@@ -89,11 +108,23 @@ final class StandIns {
 
   /** Gives the call to the pool of this node. @return false when it has none */
   boolean take(Call call) {
-    ObjectVerticle pool = pool();
+    LocalObject pool = pool();
     if (pool != null) {
-      pool.dispatch(call);
+      pool.made().onSuccess(verticle -> verticle.dispatch(call))
+          .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
     }
     return pool != null;
+  }
+
+  /** Whether the journal keeps new stand-ins. */
+  private boolean last() {
+    LocalObject pool = pool();
+    return pool != null && pool.lasts;
+  }
+
+  /** A name for a stand-in without one. */
+  String anonymous() {
+    return ObjectPlaces.anonymous(last() ? ObjectPlaces.OWNER : directory.nodeId(), ids.get());
   }
 
   /** Calls the pool, wherever it lives. */
@@ -109,6 +140,11 @@ final class StandIns {
   }
 
   // ---------------------------------------------------------------- types
+
+  /** What workers call the class that a type stands for. */
+  static String classOf(String type) {
+    return type.startsWith(OF_WORKER) ? type.substring(OF_WORKER.length()) : type;
+  }
 
   /** The classes that they offer now; none if there is no pool. */
   Future<List<TypeInfo>> types() {
@@ -160,24 +196,34 @@ final class StandIns {
    */
   Future<Optional<WorkerObject>> make(String type, CreateOptions options, long deadlineMs) {
     return this.<OfferedCode>ask(deadlineMs, "offered").compose(offered -> {
-      HostedClass described = offered.classes().getOrDefault(type, UNKNOWN);
+      String name = classOf(type);
+      HostedClass described = offered.classes().getOrDefault(name, UNKNOWN);
       if (described != UNKNOWN && options.durable().orElse(false)) {
         throw new BadArguments("durability=journal is not available for type " + type + ": its objects live in a "
             + "worker, and end with it. Leave the option out");
       }
       DictValue given = StandIn.options(type).complete(options.own());
-      return this.<Optional<HostedObject>>ask(deadlineMs, "make", Value.of(type), given.get("args"), given.get("named"))
-          .map(made -> made.map(object -> object(object, type, described, given)));
+      return this.<Optional<HostedObject>>ask(deadlineMs, "make", Value.of(name), given.get("args"), given.get("named"))
+          .map(made -> made.map(object -> object(object, type, described, options.withCreator(given))));
     });
   }
 
   private WorkerObject object(HostedObject object, String type, HostedClass described, DictValue options) {
     try {
-      return new WorkerObject(this, object, type(type, object.methods(), described), options);
+      return new WorkerObject(this, object, type(type, object.methods(), described), HostNotes.with(options,
+          HostNotes.PLACE, last() ? JavaValues.toValue(new WorkerPlace(object, described)) : null));
     } catch (HoldfastException refused) {
       ask(Call.NO_DEADLINE, "forget", Value.of(object.id()));
       throw refused;
     }
+  }
+
+  /** The stand-in that an owner has made, from the log. */
+  ObjectVerticle restore(Made made, ObjectServices services) {
+    WorkerPlace place = JavaValues.toJava(made.options().entries().get(HostNotes.PLACE), WorkerPlace.class);
+    ObjectType type = type(made.type(), place.object().methods(), place.described());
+    return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(),
+        new StandIn(new WorkerObject(this, place.object(), type, made.options())), true, services);
   }
 
   /**
@@ -216,11 +262,14 @@ final class StandIns {
 
   /** Makes the stand-in of an object, unless the name is taken here. */
   LocalObjects.Registered standIn(String name, WorkerObject object, long ttlMs) {
-    LocalObjects.Registered registered = objects.make(name, object.type(), object.options(), ttlMs, false,
-        () -> new StandIn(object), null);
+    LocalObjects.Registered registered = objects.make(name, object.type(), object.options(), ttlMs,
+        object.options().entries().containsKey(HostNotes.PLACE), () -> new StandIn(object), null);
     if (registered.created()) {
-      registered.entry().made().onSuccess(verticle -> endWithWorker(object, verticle))
-          .onFailure(e -> object.forget());
+      registered.entry().made().onFailure(e -> {
+        if (!registered.entry().lasts || !(e instanceof Unknown)) { // else the next owner may have it
+          object.forget();
+        }
+      });
     }
     return registered;
   }
@@ -229,7 +278,7 @@ final class StandIns {
   Future<Value> share(Value answer) {
     HostedObject returned = ((MethodResult<?>) MODEL.operation("invoke").resultObject(answer)).object().orElseThrow();
     WorkerObject object = object(returned, returned.typeid(), UNKNOWN, DictValue.of());
-    return standIn(anonymous.get(), object, CreateOptions.FOR_EVER).entry().made().map(verticle -> {
+    return standIn(anonymous(), object, CreateOptions.FOR_EVER).entry().made().map(verticle -> {
       ObjectRuntime made = verticle.runtime();
       return new RefValue(made.name(), made.type().name(), made.incarnation());
     });
@@ -245,6 +294,14 @@ final class StandIns {
 
   // ---------------------------------------------------------------- the end of a worker
 
+  /** Lets the stand-in of that name end when the worker of its object does. */
+  void endWithWorker(WorkerObject object, String name) {
+    LocalObject entry = objects.entry(name);
+    if (entry != null) {
+      entry.made().onSuccess(standIn -> endWithWorker(object, standIn));
+    }
+  }
+
   private void endWithWorker(WorkerObject object, ObjectVerticle standIn) {
     boolean[] isFirst = {false};
     standIns.compute(object.worker(), (worker, all) -> {
@@ -257,17 +314,19 @@ final class StandIns {
       return more;
     });
     if (isFirst[0]) {
-      ask(Call.NO_DEADLINE, "lost", Value.of(object.worker())).onComplete(lost -> lose(object.worker()));
+      ask(Call.NO_DEADLINE, "lost", Value.of(object.worker())).onComplete(lost -> {
+        Map<WorkerObject, ObjectVerticle> all = standIns.remove(object.worker());
+        boolean hasMoved = standIn.lasts() && lost.cause() instanceof Unavailable; // with the pool, to the next owner
+        if (!hasMoved && !objects.isEnding()) { // otherwise the host ends the stand-ins
+          all.forEach(StandIns::lose);
+        }
+      });
     }
   }
 
   /** The worker, or the pool, is gone. */
-  private void lose(long worker) {
-    if (!objects.isEnding()) { // otherwise the host ends the stand-ins, too
-      standIns.remove(worker).forEach((object, standIn) -> {
-        object.lost();
-        standIn.dropBecause("was lost with its worker");
-      });
-    }
+  private static void lose(WorkerObject object, ObjectVerticle standIn) {
+    object.lost();
+    standIn.dropBecause("was lost with its worker");
   }
 }

@@ -2,9 +2,12 @@ package io.holdfast.host;
 
 import io.holdfast.access.Decision;
 import io.holdfast.access.Principal;
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
+import io.holdfast.object.HostNotes;
 import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +36,12 @@ final class UserService implements HostOperations {
     String asked = name.orElse(ANONYMOUS);
     if (asked.isEmpty() || !user.may(asked, type, "create", false)) {
       throw user.denied(asked.isEmpty() ? ANONYMOUS : asked, "create");
-    } else if (RUN_CODE.contains(type) && host.model(type) == null && !user.may(Names.WORKERS, "pool", "run", false)) {
+    } else if (RUN_CODE.contains(StandIns.classOf(type)) && host.model(type) == null
+        && !user.may(Names.WORKERS, "pool", "run", false)) {
       throw user.denied(Names.WORKERS, "run");
     }
-    return host.create(type, name, options).onSuccess(made -> {
+    DictValue signed = HostNotes.with(options, HostNotes.CREATOR, Value.of(user.name()));
+    return host.create(type, name, signed).onSuccess(made -> {
       if (name.isEmpty() && session != null) {
         session.made(made.name());
       }
@@ -85,6 +90,12 @@ final class UserService implements HostOperations {
   }
 
   @Override
+  public Future<List<String>> reload() {
+    require("reload", false);
+    return host.reload();
+  }
+
+  @Override
   public Future<ClusterStatus> clusterStatus() {
     require("cluster_status", true);
     return host.clusterStatus();
@@ -124,6 +135,11 @@ final class UserService implements HostOperations {
   public Future<EndedSession> endSession(String client) {
     require("end_session", false);
     return host.endSession(client);
+  }
+
+  @Override
+  public Future<List<Value>> batch(List<BatchedCall> calls) {
+    return host.batch(calls);
   }
 
   @Override

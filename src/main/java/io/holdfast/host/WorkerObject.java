@@ -43,6 +43,7 @@ final class WorkerObject implements StandIn.Elsewhere {
     return type;
   }
 
+  /** With all that {@link StandIns#restore} needs. */
   DictValue options() {
     return options;
   }
@@ -79,6 +80,11 @@ final class WorkerObject implements StandIn.Elsewhere {
       }
     }
     return Arguments.positional(Value.of(object.id()), Value.of(method), Value.list(args), new DictValue(named));
+  }
+
+  @Override
+  public void begin(String name) {
+    standIns.endWithWorker(this, name);
   }
 
   /** Lets the worker forget the object. A call that it still runs is cancelled. Has no effect the second time. */

@@ -12,6 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -28,6 +29,10 @@ import java.util.stream.Stream;
 /** Makes calls of requests, and answers them. Thread-safe. */
 final class Calls {
   static final String SESSION = "Holdfast-Session";
+  /** The number of a call in its session. A call that comes again with its number runs once. */
+  static final String NUMBER = "Holdfast-Call";
+  /** The client has the answers of all calls below this number. */
+  static final String FLOOR = "Holdfast-Floor";
   private static final String TIMEOUT = "timeout";
 
   private final Host host;
@@ -46,7 +51,8 @@ final class Calls {
   HttpCall call(RoutingContext request, String object, String operation, Arguments arguments) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     CallData data = new CallData(CallTarget.of(object), operation, arguments, caller(request, known, object),
-        host.clock().nowMs() + timeoutMs(request), null, null);
+        host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(
+            request.request().getHeader(TraceContext.PARENT), request.request().getHeader(TraceContext.STATE)));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     request.response().closeHandler(gone -> call.clientGone());
     known.session().called();
@@ -63,8 +69,18 @@ final class Calls {
     if (session != null && !(known.mayHold() && known.session().id().equals(session))) {
       throw new Denied("this session does not belong to you, or has ended; sign in again with a \"lease\"");
     }
+    long number = header(request, NUMBER);
+    if (session == null && number != Call.NOT_REPEATED) {
+      throw new BadArguments("a call with a number belongs to a session: sign in with a \"lease\", and send " + SESSION
+          + ", too");
+    }
     return session == null && !object.isEmpty() ? Caller.anonymous()
-        : new Caller(known.session().id(), "", Call.NOT_REPEATED, 0);
+        : new Caller(known.session().id(), "", number, header(request, FLOOR));
+  }
+
+  private static long header(RoutingContext request, String name) {
+    String text = request.request().getHeader(name);
+    return text == null ? 0 : number(name, text);
   }
 
   private long timeoutMs(RoutingContext request) {

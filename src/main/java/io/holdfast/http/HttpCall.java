@@ -37,10 +37,15 @@ final class HttpCall extends Call {
     return answer.future();
   }
 
-  /** The client has disconnected: the call is cancelled, and removes nothing any more. */
+  /**
+   * The client has disconnected: the call is cancelled, and removes nothing any more. If it has a number, it goes on,
+   * and the client can ask for its answer again.
+   */
   void clientGone() {
-    clientHasGone = true;
-    cancel();
+    if (!caller().repeatable()) {
+      clientHasGone = true;
+      cancel();
+    }
   }
 
   @Override

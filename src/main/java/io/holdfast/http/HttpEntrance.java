@@ -8,10 +8,14 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.model.Arguments;
 import io.holdfast.wire.ConnectionLimiter;
+import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.impl.HttpServerConnection;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -128,6 +132,7 @@ public final class HttpEntrance {
   }
 
   private void connected(HttpConnection connection) {
+    VanishedPeers.notice(((HttpServerConnection) connection).channelHandlerContext().channel());
     HoldfastException full = limiter.enter();
     if (full != null) {
       limiter.refused(connection.remoteAddress().hostAddress(), "was refused: " + full);
@@ -170,22 +175,29 @@ public final class HttpEntrance {
     Router routes = Router.router(host.vertx());
     routes.route().handler(Requests::protect).handler(Requests::requireAddress).handler(this::count)
         .failureHandler(request -> HttpAnswers.failure(request, options.bodyBytes));
-    routes.get("/health/live").handler(health::live);
-    routes.get("/health/ready").handler(health::ready);
+    page(routes, "/health/live").method(HttpMethod.OPTIONS).handler(health::live);
+    page(routes, "/health/ready").method(HttpMethod.OPTIONS).handler(health::ready);
+    routes.options("/").handler(health::ready); // what HAProxy asks unless it is told what to ask
     routes.route().handler(requests::requireCertificate);
     if (options.openMetrics) { // also under the names that monitoring uses
-      routes.get("/metrics").handler(this::showMetrics);
+      page(routes, "/metrics").handler(this::showMetrics);
     }
     routes.route().handler(requests::requireOwnName);
     if (!onlyHere) {
-      routes.get("/metrics").handler(this::requireSignedIn).handler(this::requireStats);
+      page(routes, "/metrics").handler(this::requireSignedIn).handler(this::requireStats);
     }
-    routes.get("/metrics").handler(this::showMetrics);
+    page(routes, "/metrics").handler(this::showMetrics);
     api(routes);
     routes.get("/lib/htm/*").handler(StaticHandler.create("META-INF/resources/_static/htm")
         .setMaxAgeSeconds(LIBRARY_AGE_SECONDS));
-    routes.get().handler(HttpEntrance::askAgain).handler(StaticHandler.create("io/holdfast/http/page"));
+    routes.route().method(HttpMethod.GET).method(HttpMethod.HEAD).handler(HttpEntrance::askAgain)
+        .handler(StaticHandler.create("io/holdfast/http/page"));
     return routes;
+  }
+
+  /** Something to look at. Monitoring may ask for its head only. */
+  private static Route page(Router routes, String path) {
+    return routes.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD);
   }
 
   private void api(Router routes) {
@@ -265,6 +277,16 @@ public final class HttpEntrance {
     return router;
   }
 
+  /**
+   * Uses the certificates of these options for new connections. Has no effect without TLS.
+   *
+   * @return fails if they cannot be read; then the entrance goes on with those that it has
+   */
+  public Future<Void> renewTls(HttpOptions with) {
+    return !with.isTls() || !options.isTls() ? Future.succeededFuture()
+        : server.updateSSLOptions(with.server().getSslOptions(), true).mapEmpty();
+  }
+
   /** The port that it listens at. */
   public int port() {
     return server.actualPort();
@@ -278,6 +300,11 @@ public final class HttpEntrance {
   /** The current number of connections. */
   public int connections() {
     return limiter.connections();
+  }
+
+  /** Changes the most connections at a time. Those above a new limit stay. */
+  public void setConnections(int most) {
+    limiter.setMostConnections(most);
   }
 
   /**

@@ -3,10 +3,12 @@ package io.holdfast.http;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.tracing.TracingPolicy;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -42,6 +44,7 @@ public final class HttpOptions {
   long strangerMs = 30_000;
   int bodyBytes = DEFAULT_BODY_BYTES;
   int signedIn = 1_000;
+  long listedMs = 60_000; // who has been silent for longer is not shown among the clients
   long signedInMs = 12 * 3_600_000;
   int wrongKeys = 100;
   int viewers = 100;
@@ -61,7 +64,9 @@ public final class HttpOptions {
     this.key = key.clone();
     // A name may have 255 characters, and each up to 9 bytes in an address. Only TLS can say that HTTP/2 is wanted.
     server = new HttpServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setMaxInitialLineLength(8 << 10)
-        .setMaxHeaderSize(16 << 10).setHttp2ClearTextEnabled(false).setUseAlpn(true).setTcpKeepAlive(true);
+        .setTracingPolicy(TracingPolicy.IGNORE) // calls have spans of their own, and health checks need none
+        .setMaxHeaderSize(16 << 10).setHttp2ClearTextEnabled(false).setUseAlpn(true);
+    VanishedPeers.notice(server);
   }
 
   /** A copy of other options. */
@@ -78,6 +83,7 @@ public final class HttpOptions {
     bodyBytes = other.bodyBytes;
     signedIn = other.signedIn;
     signedInMs = other.signedInMs;
+    listedMs = other.listedMs;
     wrongKeys = other.wrongKeys;
     viewers = other.viewers;
     viewMs = other.viewMs;

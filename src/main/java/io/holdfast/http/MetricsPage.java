@@ -3,9 +3,12 @@ package io.holdfast.http;
 import io.holdfast.access.NamePattern;
 import io.holdfast.host.Host;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.QuotaUse;
 import io.holdfast.overview.Who;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -17,8 +20,10 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The metrics of a host and its JVM as Prometheus reads them. Needs {@code micrometer-registry-prometheus}, an optional
@@ -31,12 +36,22 @@ final class MetricsPage implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private final Host host;
   private final ObjectMetrics objects;
+  private final MultiGauge quotaUsed;
+  private final MultiGauge quotaLimit;
   private volatile Overview overview; // null until there is one
 
   /** @param named which objects have metrics of their own */
   MetricsPage(Host host, List<NamePattern> named) {
     this.host = host;
+    // These two have names that Prometheus' own tool rejects; the first has another here. Micrometer wants its filters
+    // before the first meter.
+    registry.config().meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
+        .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
     objects = new ObjectMetrics(host, named, registry);
+    quotaUsed = MultiGauge.builder("holdfast.quota.used").description("What the objects of a quota have")
+        .register(registry);
+    quotaLimit = MultiGauge.builder("holdfast.quota.limit").description("What the objects of a quota may have")
+        .register(registry);
     host.metrics().bindTo(registry);
     for (Overview.Reason reason : Overview.Reason.values()) {
       Gauge.builder("holdfast.stuck", () -> stuck(reason)).tag("reason", reason.name().toLowerCase(Locale.ROOT))
@@ -49,9 +64,6 @@ final class MetricsPage implements AutoCloseable {
   }
 
   private void bindJvm() {
-    // these two have names that Prometheus' own tool rejects; the first has another here
-    registry.config().meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
-        .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
     FunctionCounter.builder("process.cpu", ProcessHandle.current(), process -> process.info().totalCpuDuration()
         .orElse(Duration.ZERO).toMillis() / 1000.0).baseUnit("seconds")
         .description("Processor time of this process").register(registry);
@@ -74,10 +86,25 @@ final class MetricsPage implements AutoCloseable {
         .mapToLong(Who.Waits::waitedMs).max().orElse(0) / 1000.0;
   }
 
+  private synchronized String scrape() {
+    List<MultiGauge.Row<?>> used = new ArrayList<>();
+    List<MultiGauge.Row<?>> limits = new ArrayList<>();
+    for (QuotaUse use : host.quotas()) {
+      Map.of("objects", use.objects(), "items", use.items(), "bytes", use.bytes()).forEach((resource, amount) -> {
+        Tags tags = Tags.of("quota", use.quota(), "resource", resource);
+        used.add(MultiGauge.Row.of(tags, amount.used()));
+        amount.limit().ifPresent(limit -> limits.add(MultiGauge.Row.of(tags, limit)));
+      });
+    }
+    quotaUsed.register(used, true);
+    quotaLimit.register(limits, true);
+    return registry.scrape(FORMAT);
+  }
+
   /** The present values. */
   Future<String> text() {
     return Future.join(host.overview().onSuccess(now -> overview = now), objects.update()).transform(looked ->
-        host.vertx().executeBlocking(() -> registry.scrape(FORMAT), false));
+        host.vertx().executeBlocking(this::scrape, false));
   }
 
   @Override

@@ -32,6 +32,12 @@ final class OpenApi {
   private static final JsonObject SESSION = new JsonObject().put("name", Calls.SESSION).put("in", "header")
       .put("description", "The session of signing in, for locks and leases.")
       .put("schema", new JsonObject().put("type", "string"));
+  private static final JsonObject NUMBER = new JsonObject().put("name", Calls.NUMBER).put("in", "header")
+      .put("description", "The number of the call in its session, from 1. A call that is sent again runs once.")
+      .put("schema", new JsonObject().put("type", "integer").put("minimum", 1));
+  private static final JsonObject FLOOR = new JsonObject().put("name", Calls.FLOOR).put("in", "header")
+      .put("description", "You have the answers of all calls below this number.")
+      .put("schema", new JsonObject().put("type", "integer").put("minimum", 1));
   private static final JsonObject TIMEOUT = new JsonObject().put("name", "timeout").put("in", "query")
       .put("description", "How long the call may wait, in milliseconds; at most 60000, which is the default.")
       .put("schema", new JsonObject().put("type", "integer").put("minimum", 0));
@@ -60,7 +66,7 @@ final class OpenApi {
     ObjectOperations.MODEL.operations().forEach(common ->
         owners.put(common.name(), List.of(ObjectOperations.MODEL)));
     owners.forEach((operation, having) -> page.call("/api/objects/{name}/" + operation, operation, having,
-        new JsonArray().add(NAME).add(SESSION)));
+        new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR)));
     return new JsonObject().put("openapi", "3.1.0")
         .put("info", new JsonObject().put("title", "Holdfast").put("version", HttpEntrance.version())
             .put("description", "Calls on shared objects. docs/http.md says how to sign in."))

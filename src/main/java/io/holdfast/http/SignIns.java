@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.ClientInfo;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.Session;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
@@ -172,8 +173,17 @@ final class SignIns {
   private void begin(RoutingContext request, SignedIn next, Principal who, ClientInfo client, long leaseMs,
       Map<Value, Value> more) {
     makeRoom();
-    // nobody is told the session's secret, so no other connection can resume it, and this one is never displaced
-    next.is(who, host.sessions().open(leaseMs, who.name(), client, Future::succeededFuture));
+    next.is(who, host.sessions().open(leaseMs, who.name(), client, new Session.Attachment() {
+      @Override
+      public Future<Void> displaced() { // never: nobody is told the secret, so no other connection can resume it
+        return Future.succeededFuture();
+      }
+
+      @Override
+      public boolean isInUse() {
+        return leaseMs > 0 || next.idleMs(host.clock().nowMs()) <= options.listedMs;
+      }
+    }));
     byCookie.put(next.cookie(), next);
     (next.mayHold() ? next.session().kept() : Future.<Void>succeededFuture()).onComplete(kept -> {
       if (kept.failed()) {

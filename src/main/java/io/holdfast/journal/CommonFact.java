@@ -1,9 +1,12 @@
 package io.holdfast.journal;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The facts that objects of every type can have. They are numbered and stored together with the facts of the object's
  * own type, and are part of its snapshot.
  */
+@ApiStatus.Internal
 public sealed interface CommonFact
     permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired {
 

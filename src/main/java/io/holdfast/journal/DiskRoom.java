@@ -1,16 +1,22 @@
 package io.holdfast.journal;
 
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tells whether the disk has room. If less than the reserve is left, new calls that write are refused. Writes that were
- * already accepted may use the reserve down to half of it, so an accepted call is never stuck on a full disk.
+ * Tells whether the disk has room. If less than the reserve is left, new calls that write are refused, except those
+ * that only make data smaller: they and the snapshot that then shortens the log may use half of the reserve. Writes
+ * that were already accepted may use another quarter, so an accepted call is never stuck on a full disk.
  *
  * <p>The free space is measured several times a second, on a thread that may wait for the disk. Between the
  * measurements, this class subtracts what is written. Thread-safe.
  */
 final class DiskRoom {
+  private static final Logger log = LoggerFactory.getLogger(DiskRoom.class);
   /** Measuring costs a system call, but it must happen regularly, because other programs write to the disk, too. */
   private static final long LOOK_EVERY_NS = 20_000_000;
 
@@ -18,6 +24,7 @@ final class DiskRoom {
   private final LongSupplier nanos;
   private final long reserveBytes;
   private final AtomicLong left = new AtomicLong();
+  private final AtomicBoolean refusing = new AtomicBoolean(); // as the log says
   private volatile long lookedNs;
 
   /**
@@ -43,6 +50,14 @@ final class DiskRoom {
     long now = nanos.getAsLong();
     left.set(bytes.getAsLong());
     lookedNs = now;
+    boolean full = !forCalls();
+    if (refusing.compareAndSet(!full, full)) {
+      if (full) {
+        log.warn("this host refuses changes from now on: {}", refusal(false));
+      } else {
+        log.info("this host accepts changes again: the disk of the journal has {} free", megabytes(left.get()));
+      }
+    }
   }
 
   /** Subtracts bytes that are about to be written. */
@@ -60,8 +75,24 @@ final class DiskRoom {
     return left.get() >= reserveBytes;
   }
 
+  /** Whether calls that only make data smaller may be accepted, and whether a snapshot may be written. */
+  boolean forLess() {
+    return left.get() >= reserveBytes / 2;
+  }
+
   /** Whether accepted calls may be written. */
   boolean forEntries() {
-    return left.get() >= reserveBytes / 2;
+    return left.get() >= reserveBytes / 4;
+  }
+
+  /** Why calls must be refused. @param less whether they only make data smaller */
+  String refusal(boolean less) {
+    return "the disk of the journal is full: " + megabytes(left.get()) + " free, " + megabytes(reserveBytes
+        / (less ? 2 : 1)) + " needed. " + (less ? "Free some space"
+        : "Drop or clear objects, or free some space") + ", and the host accepts changes again";
+  }
+
+  private static String megabytes(long bytes) {
+    return String.format(Locale.ROOT, "%.1f MB", Math.max(0, bytes) / 1e6);
   }
 }

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
  * The bytes of one entry of the log. An entry holds the records of many objects that are written together:
  *
  * <pre>
- * 1 byte    format, {@value #FORMAT}
+ * 1 byte    the {@link Protocol} in which it is written
  * number    the term in which its owner wrote it
  * number    the highest incarnation or fencing token that the owner had given out
  * records   each after its length
@@ -20,7 +20,6 @@ import java.util.zip.CRC32C;
  * the last part is missing, the owner died while it wrote the record. The other parts are then ignored.
  */
 final class Entry {
-  static final int FORMAT = 1;
   /** The most bytes of records in one entry, or of a record in one part. */
   static final int MOST_BYTES = 1 << 20;
   /** An empty record. Its writer only waits for the records before it. */
@@ -34,8 +33,8 @@ final class Entry {
   }
 
   /** Begins an entry. */
-  static RecordOutput begin(int expected, long term, long numbers) {
-    return new RecordOutput(expected + 32).octet(FORMAT).number(term).number(numbers);
+  static RecordOutput begin(int expected, long term, LogHead head) {
+    return new RecordOutput(expected + 32).octet(head.protocol()).number(term).number(head.numbers());
   }
 
   static void record(RecordOutput entry, byte[] record) {
@@ -70,7 +69,7 @@ final class Entry {
   }
 
   /** The header of an entry. */
-  record Header(long term, long numbers, int recordsFrom, int recordsEnd) {
+  record Header(int protocol, long term, long numbers, int recordsFrom, int recordsEnd) {
   }
 
   /** @throws MalformedRecord if the entry is damaged or has another format */
@@ -85,12 +84,12 @@ final class Entry {
       throw new MalformedRecord("the checksum of an entry does not match its bytes");
     }
     RecordInput in = new RecordInput(entry, 0, end);
-    int format = in.octet();
-    if (format != FORMAT) {
-      throw new MalformedRecord("an entry has format " + format + "; this version reads format " + FORMAT
-          + ". Use the version that wrote it");
+    int protocol = in.octet();
+    if (protocol < 1 || protocol > Protocol.OWN.latest()) {
+      throw new MalformedRecord("an entry has format " + protocol + "; this version reads formats up to "
+          + Protocol.OWN.latest() + ". Use the version that wrote it, or a later one");
     }
-    return new Header(in.number(), in.number(), in.at(), end);
+    return new Header(protocol, in.number(), in.number(), in.at(), end);
   }
 
   /**
@@ -119,7 +118,7 @@ final class Entry {
           parts = null;
         } else {
           parts = null; // the owner died before it wrote the last part
-          records.accept(RecordCodec.decode(entry, from, from + length));
+          RecordCodec.decode(entry, from, from + length, records);
         }
         in.skip(length);
       }
@@ -136,7 +135,7 @@ final class Entry {
       if (kind == LAST_PART) {
         RecordOutput whole = parts;
         parts = null;
-        records.accept(RecordCodec.decode(whole.array(), 0, whole.length()));
+        RecordCodec.decode(whole.array(), 0, whole.length(), records);
       }
     }
   }

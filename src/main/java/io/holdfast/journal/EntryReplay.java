@@ -18,6 +18,7 @@ final class EntryReplay {
   private final LongConsumer progress;
   private final Entry.Joiner reader = new Entry.Joiner();
   private TermIndex whole = TermIndex.INITIAL_VALUE;
+  private int protocol;
   private long numbers;
   private long bytes;
 
@@ -35,7 +36,7 @@ final class EntryReplay {
       return null;
     }
     whole = LogFiles.at(latest);
-    SnapshotFile.read(latest, header -> numbers = Math.max(numbers, header.numbers()), records, progress);
+    SnapshotFile.read(latest, this::follow, records, progress);
     return whole;
   }
 
@@ -47,11 +48,16 @@ final class EntryReplay {
     if (header.term() != entry.getTerm()) { // written by a former owner
       log.warn("ignored entry {}: an earlier owner wrote it in term {}", at, header.term());
     } else {
-      numbers = Math.max(numbers, reader.read(data, records).numbers());
+      follow(reader.read(data, records));
     }
     bytes += data.length;
     progress.accept(data.length);
     passed(at);
+  }
+
+  private void follow(Entry.Header header) {
+    protocol = Math.max(protocol, header.protocol());
+    numbers = Math.max(numbers, header.numbers());
   }
 
   /** Passes an entry without records, such as the first entry of a term. */
@@ -64,6 +70,11 @@ final class EntryReplay {
   /** The last entry that does not end within a record. A snapshot that begins now covers the log up to this entry. */
   TermIndex whole() {
     return whole;
+  }
+
+  /** The latest protocol in which an owner has written; 0 if nothing was read. */
+  int protocol() {
+    return protocol;
   }
 
   /** The highest incarnation or token that an owner has given out. */

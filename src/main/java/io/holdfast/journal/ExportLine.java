@@ -3,11 +3,13 @@ package io.holdfast.journal;
 import io.holdfast.journal.JournalRecord.CallNumber;
 import io.holdfast.journal.JournalRecord.SessionOpened;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One line of an export. The order is: the header, types, sessions, drops; then the objects, sorted by name, each
  * followed by its progress, answers and facts; then the end.
  */
+@ApiStatus.Internal
 public sealed interface ExportLine {
   /** The version of the format that is written here. No other version can be read. */
   int VERSION = 1;

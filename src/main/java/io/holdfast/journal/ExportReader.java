@@ -30,19 +30,32 @@ import io.holdfast.value.ValueJson;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.GZIPInputStream;
+import org.jetbrains.annotations.ApiStatus;
 
-/** Reads an export line by line, in any order of lines. The caller checks the order. */
+/**
+ * Reads an export line by line, in any order of lines. The caller checks the order. The export may be compressed with
+ * gzip, and may have what editors add: a byte order mark, other line ends, and empty lines at its end.
+ */
+@ApiStatus.Internal
 public final class ExportReader {
   private static final List<String> KINDS = List.of("holdfast", "type", "session", "drop", "object", "progress",
       "answer", "fact", "end");
 
-  private final InputStream in;
+  private static final byte[] LAST_LINE = "{\"end\"".getBytes(StandardCharsets.US_ASCII);
+  private static final int[] GZIP = {0x1f, 0x8b};
+  private static final int[] MARK = {0xef, 0xbb, 0xbf}; // of UTF-8
+  private static final int[] WIDE_MARK = {0xff, 0xfe}; // of UTF-16, as PowerShell writes it
+
+  private InputStream in;
   private final int mostLineBytes;
   private long line;
   private Map<String, Value> fields;
@@ -74,6 +87,9 @@ public final class ExportReader {
    * @throws BadExport if there is none or it is malformed
    */
   public ExportLine next() throws IOException {
+    if (line == 0) {
+      begin();
+    }
     byte[] bytes = bytes();
     try {
       fields = fields(bytes);
@@ -89,12 +105,35 @@ public final class ExportReader {
     }
   }
 
-  /** Whether the end of the export is reached. */
-  public boolean atEnd() throws IOException {
-    in.mark(1);
-    boolean end = in.read() < 0;
+  private void begin() throws IOException {
+    if (startsWith(GZIP)) {
+      in = new BufferedInputStream(new GZIPInputStream(in), 1 << 16);
+    }
+    if (startsWith(WIDE_MARK)) {
+      line++;
+      throw bad("the export was saved as UTF-16, as PowerShell's > does; save it as UTF-8");
+    } else if (startsWith(MARK)) {
+      in.skipNBytes(MARK.length);
+    }
+  }
+
+  private boolean startsWith(int... bytes) throws IOException {
+    in.mark(bytes.length);
+    boolean same = true;
+    for (int expected : bytes) {
+      same = same && in.read() == expected;
+    }
     in.reset();
-    return end;
+    return same;
+  }
+
+  /** Whether nothing but white space follows. */
+  public boolean atEnd() throws IOException {
+    int next;
+    do {
+      next = in.read();
+    } while (next == '\n' || next == '\r' || next == ' ' || next == '\t');
+    return next < 0;
   }
 
   private byte[] bytes() throws IOException {
@@ -105,6 +144,10 @@ public final class ExportReader {
       if (next == '\n') {
         return bytes.toBytes();
       } else if (next < 0) {
+        byte[] last = bytes.toBytes();
+        if (Arrays.mismatch(last, LAST_LINE) == LAST_LINE.length) { // some editors remove the last newline
+          return last;
+        }
         throw bad(bytes.length() == 0 ? "the export is incomplete: its last line must begin with {\"end\""
             : "it has no newline: the export is incomplete");
       } else if (bytes.length() >= mostLineBytes) {

@@ -24,8 +24,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Writes an export: lines of JSON, as described in docs/durability.md. */
+@ApiStatus.Internal
 public final class ExportWriter {
   /** The longest line that can be read again. */
   public static final int MOST_LINE_BYTES = 1 << 30;

@@ -13,15 +13,19 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes the facts of one type as bytes and reads them again. The form is {@code ["added", {"item": …}]}: the name of
  * the fact, then its components in snake case. Facts are the records that the type's sealed {@code Fact} interface
  * permits, and {@link CommonFact}s, whose names begin with {@code $}: {@code ["$token_seen", {…}]}.
  */
+@ApiStatus.Internal
 public final class FactCodec {
   /** The key in a schema for the state of a plain class. No fact can have this name. */
   static final String STATE = "@state";
+  /** The key for the {@link Protocol} that a fact needs. No component can have this name. */
+  static final String SINCE = "@since";
   /** The key for the version of that state. */
   static final String STATE_VERSION = "@version";
 
@@ -34,9 +38,12 @@ public final class FactCodec {
       + COMMON.get(CommonFact.Expired.class).name()), COMMON.get(CommonFact.Expired.class)
       .toValue(new CommonFact.Expired())));
 
-  /** @param heads the bytes before each component, and after the last one */
-  private record Named(StringValue name, RecordShape shape, byte[][] heads) {
-    static Named of(String name, RecordShape shape) {
+  /**
+   * @param protocol the earliest in which the fact can be written
+   * @param heads the bytes before each component, and after the last one
+   */
+  private record Named(StringValue name, RecordShape shape, int protocol, byte[][] heads) {
+    static Named of(String name, Class<?> fact, RecordShape shape) {
       List<String> components = shape.names();
       byte[][] heads = new byte[components.size() + 1][];
       String before = "[\"" + name + "\",{";
@@ -45,7 +52,8 @@ public final class FactCodec {
         before = ",";
       }
       heads[components.size()] = (components.isEmpty() ? before + "}]" : "}]").getBytes(StandardCharsets.UTF_8);
-      return new Named(new StringValue(name), shape, heads);
+      SinceProtocol since = fact.getAnnotation(SinceProtocol.class);
+      return new Named(new StringValue(name), shape, since == null ? 0 : since.value(), heads);
     }
 
     /** Keys that begin with $ are escaped, as in {@link ValueJson}. */
@@ -58,6 +66,7 @@ public final class FactCodec {
 
   private final Map<Class<?>, Named> byClass = new LinkedHashMap<>();
   private final Map<String, RecordShape> byName = new LinkedHashMap<>();
+  private int protocol; // the latest that one of the facts needs
   private final StateModel state; // null unless this is a plain class with a state form
 
   /** @param factInterface a sealed interface that permits only records */
@@ -92,14 +101,22 @@ public final class FactCodec {
   }
 
   private void put(Class<?> fact, String name, RecordShape shape) {
-    byClass.put(fact, Named.of(name, shape));
+    Named named = Named.of(name, fact, shape);
+    protocol = Math.max(protocol, named.protocol);
+    byClass.put(fact, named);
     byName.put(name, shape);
   }
 
   /** The names of the facts, each with the form of its components. */
   Map<String, Map<String, String>> schema() {
     Map<String, Map<String, String>> schema = new LinkedHashMap<>();
-    byName.forEach((name, shape) -> schema.put(name, shape.components()));
+    byClass.values().forEach(named -> {
+      Map<String, String> components = new LinkedHashMap<>(named.shape.components());
+      if (named.protocol > 0) {
+        components.put(SINCE, Integer.toString(named.protocol));
+      }
+      schema.put(named.name.value(), components);
+    });
     if (state != null) {
       Map<String, String> components = new LinkedHashMap<>();
       components.put(STATE_VERSION, Long.toString(state.version()));
@@ -112,6 +129,11 @@ public final class FactCodec {
   /** The state that the facts of a plain class contain; null for other types. */
   StateModel state() {
     return state;
+  }
+
+  /** Whether all hosts that read this protocol can read the fact. Cheap. */
+  public boolean isReadable(Object fact, int protocol) {
+    return this.protocol <= protocol || named(fact).protocol <= protocol;
   }
 
   /** A fact as values: its name, and its components by their names. */

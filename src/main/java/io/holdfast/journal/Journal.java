@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.vertx.core.Future;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Stores the decisions of objects and sessions. An answer that depends on a record is sent only when the record is
@@ -19,6 +20,7 @@ public interface Journal {
    * @param context where the future completes; for records of an object this is the object's context
    * @return completes when the record is stored, in that context or at once
    */
+  @ApiStatus.Internal
   Future<Void> append(JournalRecord record, ReplyContext context);
 
   /**
@@ -40,6 +42,22 @@ public interface Journal {
   }
 
   /**
+   * As {@link #refusal()}, for a call that may only make data smaller if {@code less} is true. Such calls also run when
+   * the disk is nearly full, because they are the way out.
+   */
+  default String refusal(boolean less) {
+    return refusal();
+  }
+
+  /**
+   * Whether what is appended now waits until the disk has room, and no other host can continue without it. So clients
+   * that only want to read need not wait for it. Cheap.
+   */
+  default boolean isStuck() {
+    return false;
+  }
+
+  /**
    * The journal for an object that is created or restored now. If this host stops to own the journal, what it returned
    * refuses all records for ever. So an object of that time cannot write any more, even if this host soon owns the
    * journal again.
@@ -55,12 +73,18 @@ public interface Journal {
    */
   long newNumber();
 
+  /** The {@link Protocol} in which records are written. Facts of later ones have to wait. Cheap. */
+  default int protocol() {
+    return Protocol.OWN.latest();
+  }
+
   /** Whether records are being written now, so that a thread and the disk are busy with it. Cheap. */
   default boolean isWriting() {
     return false;
   }
 
   /** What the journal has to do; empty unless this host writes to a disk now. */
+  @ApiStatus.Internal
   default Optional<JournalLoad> load() {
     return Optional.empty();
   }
@@ -80,9 +104,11 @@ public interface Journal {
    * @return completes when the journal runs; fails with the reason and what to do. A host that is alone has everything
    *     then
    */
+  @ApiStatus.Internal
   Future<Void> start(Replica replica);
 
   /** Copies everything that is stored now, while the journal goes on. By default there is nothing to copy. */
+  @ApiStatus.Internal
   default Future<JournalCopy> copy() {
     return Future.failedFuture(new BadArguments("this host has no journal, so there is nothing to back up; start it "
         + "without --in-memory"));

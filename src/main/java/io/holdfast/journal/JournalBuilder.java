@@ -12,12 +12,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Creates a journal from a complete state: a snapshot and an empty log. The journal is built in
  * {@code journal.unfinished} and renamed when all of it is on the disk. So a host sees either the whole journal or
  * none.
  */
+@ApiStatus.Internal
 public final class JournalBuilder implements Closeable {
   private final Path directory;
   private final Path unfinished;
@@ -42,7 +44,8 @@ public final class JournalBuilder implements Closeable {
       log.closeRatis();
     }
     snapshot = files.unfinishedSnapshot(log.replayed().whole());
-    out = new SnapshotFile.Output(snapshot, log.replayed().whole().getTerm(), numbers);
+    out = new SnapshotFile.Output(snapshot, log.replayed().whole().getTerm(),
+        new LogHead(Protocol.OWN.latest(), numbers));
   }
 
   /**

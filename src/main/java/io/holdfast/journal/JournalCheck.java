@@ -22,12 +22,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Verifies every byte of a journal: checksums, records, facts, and the numbers of the facts. */
+@ApiStatus.Internal
 public final class JournalCheck {
   private final StoppedJournal journal;
   private final Map<String, FactCodec> types;
   private final Map<String, Map<String, Map<String, String>>> schema;
+  private final Predicate<Made> isStandIn;
   private final Consumer<String> problems;
   private final LongConsumer read;
 
@@ -56,14 +60,16 @@ public final class JournalCheck {
 
   /**
    * @param types the known types, with the codecs of their facts
+   * @param isStandIn whether an object lives in a worker, so that no schema lists its type
    * @param problems receives each problem: where it is, what it is and what to do
    * @param read receives the number of bytes read so far
    */
-  public JournalCheck(StoppedJournal journal, Map<String, FactCodec> types, Consumer<String> problems,
-      LongConsumer read) throws IOException {
+  public JournalCheck(StoppedJournal journal, Map<String, FactCodec> types, Predicate<Made> isStandIn,
+      Consumer<String> problems, LongConsumer read) throws IOException {
     this.journal = journal;
     this.types = types;
     this.schema = journal.schema();
+    this.isStandIn = isStandIn;
     this.problems = problems;
     this.read = read;
   }
@@ -164,7 +170,7 @@ public final class JournalCheck {
 
     private void begin(Location at, Made made, long factNumber) {
       lives.putIfAbsent(made.incarnation(), new Incarnation(made, at, factNumber + 1)); // it may be in the snapshot
-      if (types.containsKey(made.type())) {
+      if (types.containsKey(made.type()) || isStandIn.test(made)) {
         return;
       }
       unknownTypes.add(made.type());

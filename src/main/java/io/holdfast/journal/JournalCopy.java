@@ -19,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * so they can be read even after the journal has deleted them. Together they are a journal directory that
  * {@link StoppedJournal} can open. Thread-safe.
  */
+@ApiStatus.Internal
 public final class JournalCopy implements Closeable {
   /** The most bytes that one read returns. */
   public static final int MOST_BYTES = 256 << 10;

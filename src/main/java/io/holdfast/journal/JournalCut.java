@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Removes the end of the log, after a given entry. The log and its snapshots are copied first, and nothing is deleted
  * before the copy is on the disk. If the cut is interrupted, the log is still readable.
  */
+@ApiStatus.Internal
 public final class JournalCut {
   private final StoppedJournal journal;
   private final LogFiles files;

@@ -16,6 +16,7 @@ record JournalDirectory(Path path, JournalLock lock, JournalFile file) {
    */
   static JournalDirectory open(Path directory) {
     try {
+      DividedJournal.unite(directory);
       make(directory);
       JournalLock lock = JournalLock.take(directory);
       try {

@@ -75,8 +75,8 @@ record JournalFile(String node, boolean begun, String cluster, String voter) {
     writeWhole(directory.resolve(NAME), JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json));
   }
 
-  /** @throws BadJournal if there is no usable file */
-  static JournalFile read(Path directory) throws IOException {
+  /** What the file says. @throws BadJournal if it cannot be read, or if a later version wrote it */
+  static JsonNode json(Path directory) throws IOException {
     Path path = directory.resolve(NAME);
     if (!Files.exists(path)) {
       throw new BadJournal("there is no journal in " + directory + "; pass the data directory of a host");
@@ -91,13 +91,18 @@ record JournalFile(String node, boolean begun, String cluster, String voter) {
       throw new BadJournal("the journal in " + directory + " has format " + json.path("format")
           + "; this version reads format " + FORMAT + ". Use the version that wrote it");
     }
-    if (json.path("shards").asInt(1) != 1) { // earlier versions could divide a journal
-      throw new BadJournal("the journal in " + directory + " has " + json.path("shards") + " shards; this version "
-          + "reads journals with one. Run 'holdfast journal export FILE' with the version that wrote it, then import "
-          + "the file into an empty data directory with this version");
+    return json;
+  }
+
+  /** @throws BadJournal if there is no usable file */
+  static JournalFile read(Path directory) throws IOException {
+    JsonNode json = json(directory);
+    if (DividedJournal.logs(json) > 1) {
+      throw new BadJournal("an earlier version divided the journal in " + directory + " into "
+          + DividedJournal.logs(json) + " logs; start a host with this data directory once, which unites them");
     }
     if (json.path("node").asText().isEmpty()) {
-      throw new BadJournal(path + " must name a host, and does not; restore it from a backup");
+      throw new BadJournal(directory.resolve(NAME) + " must name a host, and does not; restore it from a backup");
     }
     return new JournalFile(json.path("node").asText(), json.path("begun").asBoolean(true),
         json.path("cluster").asText(), json.path("voter").asText());

@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Describes the contents of a journal for people. */
+@ApiStatus.Internal
 public final class JournalInspection {
   private static final ObjectMapper JSON = new ObjectMapper();
 

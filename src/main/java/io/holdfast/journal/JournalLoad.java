@@ -1,5 +1,7 @@
 package io.holdfast.journal;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * What a durable journal has to do.
  *
@@ -8,5 +10,6 @@ package io.holdfast.journal;
  * @param waitingBytes records that wait to be written
  * @param freeBytes the free space of its disk
  */
+@ApiStatus.Internal
 public record JournalLoad(long writes, long writeNanos, long waitingBytes, long freeBytes) {
 }

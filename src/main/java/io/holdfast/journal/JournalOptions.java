@@ -3,9 +3,9 @@ package io.holdfast.journal;
 import java.nio.file.Path;
 
 /**
- * Options of a {@link RaftJournal}.
+ * Options of a {@link DiskJournal}.
  *
- * <p>{@link RaftJournal#open} copies the options, so later changes do not affect the journal. Not thread-safe.
+ * <p>{@link DiskJournal#open} copies the options, so later changes do not affect the journal. Not thread-safe.
  */
 public final class JournalOptions {
   /** By default a journal writes a snapshot when its log has grown by 64 MiB. */
@@ -89,5 +89,61 @@ public final class JournalOptions {
       throw new IllegalArgumentException("'" + name + "' must be at least " + least + ", not " + value);
     }
     return value;
+  }
+
+  // ---------------------------------------------------------------- version 0.1, whose options did not change
+
+  /** @deprecated Use {@link #JournalOptions(Path)}. */
+  @Deprecated
+  public static JournalOptions of(Path directory) {
+    return new JournalOptions(directory);
+  }
+
+  /** @deprecated Use {@link #setSnapshotBytes} and {@link #setSnapshotRecords}. */
+  @Deprecated
+  public JournalOptions withSnapshots(long bytes, long records) {
+    return new JournalOptions(this).setSnapshotBytes(bytes).setSnapshotRecords(records);
+  }
+
+  /** @deprecated Use {@link #setWaitingBytes}. */
+  @Deprecated
+  public JournalOptions withWaitingBytes(long bytes) {
+    return new JournalOptions(this).setWaitingBytes(bytes);
+  }
+
+  /** @deprecated Use {@link #setReserveBytes}. */
+  @Deprecated
+  public JournalOptions withReserveBytes(long bytes) {
+    return new JournalOptions(this).setReserveBytes(bytes);
+  }
+
+  /** @deprecated A journal has one log. The number is ignored. */
+  @Deprecated
+  public JournalOptions withShards(int shards) {
+    return new JournalOptions(this);
+  }
+
+  /** @deprecated Use {@link #getDirectory}. */
+  @Deprecated
+  public Path directory() {
+    return getDirectory();
+  }
+
+  /** @deprecated Use {@link #getSnapshotBytes}. */
+  @Deprecated
+  public long snapshotBytes() {
+    return getSnapshotBytes();
+  }
+
+  /** @deprecated Use {@link #getWaitingBytes}. */
+  @Deprecated
+  public long waitingBytes() {
+    return getWaitingBytes();
+  }
+
+  /** @deprecated Use {@link #getReserveBytes}. */
+  @Deprecated
+  public long reserveBytes() {
+    return getReserveBytes();
   }
 }

@@ -3,11 +3,14 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What a journal stores. Each record is stored as a whole or not at all, and in the order in which it was appended. */
+@ApiStatus.Internal
 public sealed interface JournalRecord
-    permits JournalRecord.Made, TurnRecord, JournalRecord.Dropped, JournalRecord.SessionOpened,
-    JournalRecord.SessionEnded {
+    permits JournalRecord.Made, TurnRecord, BatchRecord, JournalRecord.Dropped,
+    JournalRecord.SessionOpened, JournalRecord.SessionEnded {
 
   /** An object was created. The facts of its incarnation follow. */
   record Made(String object, long incarnation, String type, DictValue options) implements JournalRecord, StoredRecord {
@@ -44,12 +47,35 @@ public sealed interface JournalRecord
   }
 
   /**
-   * The answer to a call.
+   * The answer to a call. Without a result and a failure, it says that the caller has received what the call removed.
    *
    * @param result the result; null if the call failed
    * @param failure the failure; null if the call succeeded
+   * @param removed what the call removed, and the caller has not confirmed; null for nothing
    */
-  record Answer(String session, long callId, Value result, HoldfastException failure) {
+  record Answer(String session, long callId, Value result, HoldfastException failure, Removed removed) {
+    public Answer(String session, long callId, Value result, HoldfastException failure) {
+      this(session, callId, result, failure, null);
+    }
+
+    /** The caller has received the answer. */
+    public static Answer received(String session, long callId) {
+      return new Answer(session, callId, null, null);
+    }
+
+    public boolean isReceived() {
+      return result == null && failure == null;
+    }
+  }
+
+  /**
+   * What a call has removed. It goes back if the session ends before it has confirmed the answer.
+   *
+   * @param from the first of the facts that removed it, from 0 in the turn of the call
+   * @param count how many facts that may have been
+   * @param facts in a snapshot, which has no turns: what the object takes back, encoded; empty in a turn
+   */
+  record Removed(int from, int count, List<byte[]> facts) {
   }
 
   /**

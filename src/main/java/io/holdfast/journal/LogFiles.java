@@ -30,12 +30,17 @@ final class LogFiles {
   private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
   private static final String UNFINISHED = ".unfinished";
+  private static final int ATTEMPT_BYTES = 64 << 10;
 
   private final Path directory;
 
   /** @param journal the directory of the journal */
   LogFiles(Path journal) {
-    directory = journal.resolve("raft").resolve(GROUP.toString());
+    this(journal, GROUP);
+  }
+
+  LogFiles(Path journal, UUID group) {
+    directory = journal.resolve("raft").resolve(group.toString());
   }
 
   Path directory() {
@@ -55,6 +60,20 @@ final class LogFiles {
   static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
+    }
+  }
+
+  /** Tries to write to the disk. */
+  boolean canWrite() {
+    Path attempt = directory.resolve("attempt");
+    try {
+      Files.write(attempt, new byte[ATTEMPT_BYTES]);
+      sync(attempt);
+      Files.delete(attempt);
+      return true;
+    } catch (IOException e) {
+      log.debug("the disk of {} still fails", directory, e);
+      return false;
     }
   }
 
@@ -97,6 +116,18 @@ final class LogFiles {
   Path unfinishedSnapshot(TermIndex at) throws IOException {
     return Files.createDirectories(directory.resolve("sm")).resolve("snapshot." + at.getTerm() + "_" + at.getIndex()
         + UNFINISHED);
+  }
+
+  /** Forces a snapshot to the disk that has come from another host, and that Ratis will put to use. */
+  void syncArrived() throws IOException {
+    Path arrived = directory.resolve("tmp");
+    if (Files.isDirectory(arrived)) {
+      try (Stream<Path> files = Files.walk(arrived)) {
+        for (Path file : (Iterable<Path>) files::iterator) {
+          sync(file);
+        }
+      }
+    }
   }
 
   /** Puts a snapshot to use that is complete and on the disk. */
@@ -148,6 +179,7 @@ final class LogFiles {
     if (begun) {
       requireFiles();
       repairTornTail();
+      new VoterFiles(this).repair();
     } else if (Files.isDirectory(directory)) {
       deleteAll(directory); // Ratis could not read an incomplete log; it creates a new one
     }
@@ -182,7 +214,9 @@ final class LogFiles {
     String missing = !Files.isDirectory(directory) ? "the directory is missing"
         : segments().isEmpty() && snapshot() == null ? "its log is missing"
         : !Files.exists(current.resolve("raft-meta")) ? "its raft-meta is missing"
-        : voters().isEmpty() ? "its raft-meta.conf is missing or damaged" : null;
+        : !Files.exists(current.resolve("raft-meta.conf")) ? "its raft-meta.conf is missing"
+        : Files.size(current.resolve("raft-meta.conf")) > 0 && voters().isEmpty() ? "its raft-meta.conf is damaged"
+        : null;
     if (missing != null) {
       throw new BadJournal("cannot read the log of the journal, " + directory + ": " + missing
           + ". Nothing was changed; restore the directory from a backup");
@@ -226,6 +260,17 @@ final class LogFiles {
       Path last = segments.get(segments.size() - 1).path();
       sync(last);
       sync(last.getParent());
+    }
+  }
+
+  /** Removes the entries after that one, which is in the last segment. The others would be sent again. */
+  void cutAfter(long index) throws IOException {
+    List<SegmentFile> segments = segments();
+    SegmentFile last = segments.get(segments.size() - 1);
+    long[] end = {-1};
+    last.scan(entry -> end[0] = end[0] < 0 && entry.index() > index ? entry.at() : end[0]);
+    if (end[0] >= 0) {
+      truncate(last.path(), end[0]);
     }
   }
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the journal at the start. Ratis passes on the snapshot, then every committed entry, one at a time. It then
  * makes this host the owner of the log, in a new term. A group of one has nobody to agree with, so the owner writes the
- * log itself afterwards, and Ratis is closed (ADR 8).
+ * log itself afterwards, and Ratis is closed (ADR 9).
  *
  * <p>Applying an entry never throws, because Ratis would then close the log on every member that has the entry. If an
  * entry is unreadable, the start fails.

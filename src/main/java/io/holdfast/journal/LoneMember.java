@@ -19,11 +19,13 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The transport of a Raft group with one member: it sends nothing and opens no port. Ratis creates it by its name, so
- * it must be public. Groups of several members will use gRPC instead.
+ * it must be public. Groups of several members use {@link VoterTransport}.
  */
+@ApiStatus.Internal
 public final class LoneMember implements RpcType, ServerFactory, RaftServerRpc {
   @Override
   public String name() {

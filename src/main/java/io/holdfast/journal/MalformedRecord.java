@@ -1,6 +1,9 @@
 package io.holdfast.journal;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** A stored record cannot be read. The message says what is wrong with it. */
+@ApiStatus.Internal
 public final class MalformedRecord extends RuntimeException {
   private static final long serialVersionUID = 1;
 

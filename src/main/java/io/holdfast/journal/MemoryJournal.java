@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A journal that stores nothing. Every record completes at once, and nothing survives the process. */
 public final class MemoryJournal implements Journal {
@@ -25,6 +26,7 @@ public final class MemoryJournal implements Journal {
     return Math.max(0, wallClockMs - 1_700_000_000_000L) << 12;
   }
 
+  @ApiStatus.Internal
   @Override
   public Future<Void> append(JournalRecord record, ReplyContext context) {
     return Future.succeededFuture();
@@ -40,6 +42,7 @@ public final class MemoryJournal implements Journal {
     return false;
   }
 
+  @ApiStatus.Internal
   @Override
   public Future<Void> start(Replica replica) {
     replica.own();

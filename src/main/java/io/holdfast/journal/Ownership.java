@@ -24,7 +24,7 @@ final class Ownership implements Journal, RecordQueue.Submission {
   interface Terms {
     RecordQueue queue(Ownership term);
 
-    long newNumber();
+    LogHead head();
 
     /** An entry was not stored. */
     void lost(Ownership term, Throwable why);
@@ -39,6 +39,7 @@ final class Ownership implements Journal, RecordQueue.Submission {
   private long submittedNs;
   private long calls;
   private volatile long trustedUntilNs = System.nanoTime(); // until then nobody else can have become the owner
+  private volatile boolean leased = true;
 
   Ownership(RaftServer.Division division, long term, Terms terms) {
     this.division = division;
@@ -95,6 +96,11 @@ final class Ownership implements Journal, RecordQueue.Submission {
     queue.fail(why);
   }
 
+  /** Another voter may become the owner at any moment from now on, so each read asks the others. */
+  void endLease() {
+    leased = false;
+  }
+
   // ---------------------------------------------------------------- Journal
 
   @Override
@@ -108,17 +114,28 @@ final class Ownership implements Journal, RecordQueue.Submission {
    */
   @Override
   public Future<Void> confirmRead() {
-    return queue.isOpen() && System.nanoTime() - trustedUntilNs < 0 ? Future.succeededFuture() : queue.barrier();
+    return leased && queue.isOpen() && System.nanoTime() - trustedUntilNs < 0 ? Future.succeededFuture()
+        : queue.confirm();
   }
 
   @Override
   public String refusal() {
-    return queue.refusal();
+    return queue.refusal(false);
+  }
+
+  @Override
+  public String refusal(boolean less) {
+    return queue.refusal(less);
   }
 
   @Override
   public long newNumber() {
-    return terms.newNumber();
+    return terms.head().newNumber();
+  }
+
+  @Override
+  public int protocol() {
+    return terms.head().protocol();
   }
 
   @Override

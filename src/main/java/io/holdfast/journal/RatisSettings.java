@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -30,6 +28,9 @@ final class RatisSettings {
   /** Enough for the one entry. */
   private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("4KB");
 
+  /** How long the snapshot for a new voter may take to arrive. Ratis itself would allow three election timeouts. */
+  private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
+
   private RatisSettings() {
   }
 
@@ -45,22 +46,17 @@ final class RatisSettings {
     return settings;
   }
 
-  /**
-   * For a voter of a cluster.
-   *
-   * @param host the address on which it listens, at any free port
-   */
-  static RaftProperties voter(Path directory, String host) {
+  /** For a voter of a cluster. */
+  static RaftProperties voter(Path directory) {
     RaftProperties settings = common(directory);
     TimeDuration least = TimeDuration.valueOf(LEAST_ELECTION_MS, TimeUnit.MILLISECONDS);
-    RaftConfigKeys.Rpc.setType(settings, SupportedRpcType.GRPC);
-    GrpcConfigKeys.Server.setHost(settings, host);
-    GrpcConfigKeys.Server.setPort(settings, 0);
+    settings.set(RaftConfigKeys.Rpc.TYPE_KEY, VoterTransport.OfVoters.class.getName());
     RaftServerConfigKeys.Rpc.setTimeoutMin(settings, least);
     RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.valueOf(MOST_ELECTION_MS, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, least);
+    RaftServerConfigKeys.setStagingTimeout(settings, LONGEST_ARRIVAL);
+    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false); // else each entry takes a thread more
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, TimeDuration.ZERO);
-    RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings, "1ms,10, 50ms,1000000"); // a voter that is back
     RaftServerConfigKeys.Log.setPreallocatedSize(settings, SizeInBytes.valueOf("256KB"));
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(settings, true);
     RaftServerConfigKeys.Log.setPurgeGap(settings, 1);

@@ -8,6 +8,7 @@ import io.holdfast.journal.JournalRecord.CallNumber;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.JournalRecord.Progress;
+import io.holdfast.journal.JournalRecord.Removed;
 import io.holdfast.journal.JournalRecord.SessionEnded;
 import io.holdfast.journal.JournalRecord.SessionOpened;
 import io.holdfast.journal.StoredRecord.Kept;
@@ -20,6 +21,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Converts records to bytes and back. The form is described in docs/durability.md: a byte for the kind, then the
@@ -31,9 +33,16 @@ final class RecordCodec {
   static final int DROPPED = 3;
   static final int SESSION_OPENED = 4;
   static final int SESSION_ENDED = 5;
+  static final int BATCH = 6;
   static final int KEPT = 16;
   static final int KEPT_FACTS = 17;
   static final int KEPT_DROP = 18;
+
+  // the kinds of answers
+  private static final int RESULT = 0;
+  private static final int FAILURE = 1;
+  private static final int REMOVED = 2;
+  private static final int RECEIVED = 3;
 
   private RecordCodec() {
   }
@@ -58,13 +67,33 @@ final class RecordCodec {
           .text(opened.user());
     } else if (record instanceof SessionEnded ended) {
       out.octet(SESSION_ENDED).text(ended.session());
+    } else if (record instanceof BatchRecord batch) {
+      out.octet(BATCH).number(batch.turns().size());
+      batch.turns().forEach(turn -> out.bytes(encode(turn)));
     }
     return out.toBytes();
   }
 
-  /** Writes a record that a snapshot contains besides objects. */
+  /** Writes a record again that was read. */
   static byte[] encodeStored(StoredRecord record) {
-    return record instanceof KeptDrop drop ? encode(drop) : encode((JournalRecord) record);
+    return record instanceof KeptDrop drop ? encode(drop)
+        : record instanceof Kept kept ? encode(kept)
+        : record instanceof KeptFacts more ? encode(more)
+        : record instanceof Turn turn ? encode(turn) : encode((JournalRecord) record);
+  }
+
+  private static byte[] encode(Turn turn) {
+    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers())
+        .number(turn.facts().size());
+    turn.facts().forEach(out::bytes);
+    return out.toBytes();
+  }
+
+  private static RecordOutput turn(long incarnation, long firstNumber, List<Progress> sessions, List<Answer> answers) {
+    RecordOutput out = new RecordOutput(160).octet(TURN).number(incarnation).number(firstNumber);
+    progress(out, sessions);
+    answers(out, sessions, answers);
+    return out;
   }
 
   private static byte[] encode(Made made) {
@@ -78,10 +107,8 @@ final class RecordCodec {
   }
 
   private static byte[] encode(TurnRecord turn) {
-    RecordOutput out = new RecordOutput(160).octet(TURN).number(turn.incarnation()).number(turn.firstNumber());
-    progress(out, turn.sessions());
-    answers(out, turn.sessions(), turn.answers());
-    out.number(turn.facts().size());
+    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers())
+        .number(turn.facts().size());
     for (Object fact : turn.facts()) {
       out.fact(turn.codec(), fact);
     }
@@ -132,10 +159,17 @@ final class RecordCodec {
     out.number(answers.size());
     for (Answer answer : answers) {
       out.number(place(sessions, answer.session())).number(answer.callId());
-      if (answer.failure() == null) {
-        out.octet(0).value(answer.result());
-      } else {
+      if (answer.isReceived()) {
+        out.octet(RECEIVED);
+      } else if (answer.failure() != null) {
         failure(out, answer.failure());
+      } else if (answer.removed() == null) {
+        out.octet(RESULT).value(answer.result());
+      } else {
+        Removed removed = answer.removed();
+        out.octet(REMOVED).value(answer.result()).number(removed.from()).number(removed.count())
+            .number(removed.facts().size());
+        removed.facts().forEach(out::bytes);
       }
     }
   }
@@ -150,7 +184,7 @@ final class RecordCodec {
   }
 
   private static void failure(RecordOutput out, HoldfastException failure) {
-    out.octet(1).number(failure.code().number()).text(failure.getMessage() == null ? "" : failure.getMessage());
+    out.octet(FAILURE).number(failure.code().number()).text(failure.getMessage() == null ? "" : failure.getMessage());
     if (failure instanceof Failed failed) {
       out.text(failed.type()).value(arguments(failed)).text(failed.remoteStack());
     }
@@ -174,7 +208,25 @@ final class RecordCodec {
 
   // ---------------------------------------------------------------- reading
 
-  /** @throws MalformedRecord if this version does not know the record */
+  /**
+   * Reads what one record says. The turns of a batch come one by one, after all were read.
+   *
+   * @throws MalformedRecord if this version does not know the record
+   */
+  static void decode(byte[] bytes, int from, int end, Consumer<StoredRecord> records) {
+    RecordInput in = new RecordInput(bytes, from, end);
+    if (in.octet() != BATCH) {
+      records.accept(decode(bytes, from, end));
+      return;
+    }
+    List<StoredRecord> turns = facts(in).stream().map(turn -> decode(turn, 0, turn.length)).toList();
+    if (in.hasMore()) {
+      throw new MalformedRecord("a record of kind " + BATCH + " has extra bytes at its end");
+    }
+    turns.forEach(records);
+  }
+
+  /** @throws MalformedRecord if this version does not know the record, or if it is a batch */
   static StoredRecord decode(byte[] bytes, int from, int end) {
     RecordInput in = new RecordInput(bytes, from, end);
     int kind = in.octet();
@@ -259,15 +311,17 @@ final class RecordCodec {
         throw new MalformedRecord("an answer refers to session " + place + ", but only " + sessions.size() + " are "
             + "listed");
       }
+      String session = sessions.get((int) place).session();
       long callId = in.number();
-      Value result = null;
-      HoldfastException failure = null;
-      if (in.octet() == 0) {
-        result = in.value();
-      } else {
-        failure = failure(in);
-      }
-      answers.add(new Answer(sessions.get((int) place).session(), callId, result, failure));
+      int kind = in.octet();
+      answers.add(switch (kind) {
+        case RESULT -> new Answer(session, callId, in.value(), null);
+        case FAILURE -> new Answer(session, callId, null, failure(in));
+        case REMOVED -> new Answer(session, callId, in.value(), null,
+            new Removed((int) in.number(), (int) in.number(), facts(in)));
+        case RECEIVED -> Answer.received(session, callId);
+        default -> throw new MalformedRecord("unknown kind of answer " + kind + "; a later version wrote it");
+      });
     }
     return answers;
   }

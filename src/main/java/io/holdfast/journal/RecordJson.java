@@ -97,7 +97,9 @@ final class RecordJson {
     ArrayNode all = json.putArray("answers");
     for (Answer answer : answers) {
       ObjectNode one = all.addObject().put("session", answer.session()).put("call", answer.callId());
-      if (answer.failure() == null) {
+      if (answer.isReceived()) {
+        one.put("received", true);
+      } else if (answer.failure() == null) {
         one.putRawValue("result", raw(answer.result()));
       } else {
         one.put("failure", answer.failure().toString());

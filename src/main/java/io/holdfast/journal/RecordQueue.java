@@ -9,14 +9,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The queue of records that wait for the disk. Records are written in entries of at most {@link Entry#MOST_BYTES},
- * one entry at a time. Everything that arrives during a write goes into the next entry (group commit).
+ * one entry at a time. Everything that arrives during a write goes into the next entry (group commit). An entry never
+ * waits for more records: in all our attempts that made calls slower, or no faster.
  *
  * <p>The first thread that appends a record builds an entry and submits it. The writer thread that completes one entry
  * builds the next; there is no hand-over to another thread. Thread-safe.
@@ -37,11 +38,13 @@ final class RecordQueue {
     private final byte[] record;
     private final Promise<Void> kept = Promise.promise();
     private final ReplyContext context;
+    private final boolean overtakes; // it need not wait for records before it that find no room
     private HoldfastException failure; // null unless storing it failed; set before the task runs
 
-    private Pending(byte[] record, ReplyContext context) {
+    private Pending(byte[] record, ReplyContext context, boolean overtakes) {
       this.record = record;
       this.context = context;
+      this.overtakes = overtakes;
     }
 
     @Override
@@ -67,7 +70,7 @@ final class RecordQueue {
     }
 
     private void build() {
-      RecordOutput out = Entry.begin(bytes + 8 * records.size(), term, numbers.getAsLong());
+      RecordOutput out = Entry.begin(bytes + 8 * records.size(), term, head);
       records.forEach(one -> Entry.record(out, one.record));
       entry = Entry.end(out);
     }
@@ -109,7 +112,7 @@ final class RecordQueue {
   private final Submission submission;
   private final DiskRoom room;
   private final long term;
-  private final LongSupplier numbers;
+  private final LogHead head;
   private final long mostWaitingBytes;
 
   // guarded by this
@@ -119,6 +122,7 @@ final class RecordQueue {
   /** The threads that will build an entry after their current work. Others do not wait for them. */
   private final List<Thread> asking = new ArrayList<>(4);
   private volatile boolean noRoom; // written under the lock
+  private boolean amidRecord; // the next entry must begin with another part of a record
   private long writes;
   private long writeNanos;
 
@@ -130,37 +134,41 @@ final class RecordQueue {
    * @param burst runs tasks that answer many records, so that each event loop is woken only once
    * @param room the free space of the disk
    * @param term the term of this owner
-   * @param numbers the highest incarnation or token given out
+   * @param head what each entry says
    */
   RecordQueue(Executor patient, Executor burst, Submission submission, DiskRoom room, long term,
-      LongSupplier numbers, long mostWaitingBytes) {
+      LogHead head, long mostWaitingBytes) {
     this.patient = patient;
     this.burst = burst;
     this.submission = submission;
     this.room = room;
     this.term = term;
-    this.numbers = numbers;
+    this.head = head;
     this.mostWaitingBytes = mostWaitingBytes;
   }
 
   Future<Void> append(byte[] record, ReplyContext context) {
+    return append(record, context, false);
+  }
+
+  private Future<Void> append(byte[] record, ReplyContext context, boolean overtakes) {
     List<byte[]> parts = List.of();
     byte[] last = record;
     if (record.length > Entry.MOST_BYTES) {
       parts = Entry.parts(record, Entry.MOST_BYTES);
       last = parts.remove(parts.size() - 1);
     }
-    Pending pending = new Pending(last, context);
+    Pending pending = new Pending(last, context, overtakes);
     boolean ask;
     synchronized (this) {
       if (failed != null) {
         return Future.failedFuture(new Unavailable(failed));
       }
       for (byte[] part : parts) {
-        add(new Pending(part, Runnable::run));
+        add(new Pending(part, Runnable::run, false));
       }
       add(pending);
-      ask = !draining && onItsWay == null && !noRoom && !asking.contains(Thread.currentThread());
+      ask = !draining && onItsWay == null && (!noRoom || overtakes) && !asking.contains(Thread.currentThread());
       if (ask) {
         asking.add(Thread.currentThread());
       }
@@ -190,11 +198,16 @@ final class RecordQueue {
     return failed == null;
   }
 
-  /** Why calls that write must be refused now; null if they may run. */
-  String refusal() {
+  /** Whether what is appended now waits until the disk has room. */
+  boolean isStuck() {
+    return !room.forEntries();
+  }
+
+  /** Why calls that write must be refused now; null if they may run. @param less see {@link Journal#refusal} */
+  String refusal(boolean less) {
     String why = failed;
-    if (why == null && !room.forCalls()) {
-      why = "the disk of the journal is full; free some space, and the host accepts changes again";
+    if (why == null && !(less ? room.forLess() : room.forCalls())) {
+      why = room.refusal(less);
     } else if (why == null && waitingBytes > mostWaitingBytes) {
       why = "the disk cannot keep up: " + waitingBytes + " bytes wait to be written, the limit is " + mostWaitingBytes
           + "; try again in a moment";
@@ -224,6 +237,11 @@ final class RecordQueue {
   /** Waits for everything that has been appended. */
   Future<Void> barrier() {
     return append(NOTHING, Runnable::run);
+  }
+
+  /** Waits for an entry, but not for records that find no room on the disk: an empty one nearly always does. */
+  Future<Void> confirm() {
+    return append(NOTHING, Runnable::run, true);
   }
 
   /** Continues when the disk has room again. Called regularly. */
@@ -261,14 +279,25 @@ final class RecordQueue {
     boolean full = !room.forEntries();
     synchronized (this) {
       draining = false;
+      Batch next = failed != null || waiting.isEmpty() ? null : full ? overtaking() : next();
       noRoom = full && !waiting.isEmpty();
-      if (failed != null || noRoom || waiting.isEmpty()) {
+      if (next == null) {
         return null;
       }
-      onItsWay = next();
+      onItsWay = next;
+      amidRecord = next.endsAmidRecord();
       room.taken(onItsWay.bytes);
       return onItsWay;
     }
+  }
+
+  private Batch overtaking() {
+    List<Pending> empty = amidRecord ? List.of() : waiting.stream().filter(each -> each.overtakes).toList();
+    if (empty.isEmpty()) {
+      return null;
+    }
+    waiting.removeAll(Set.copyOf(empty));
+    return new Batch(empty, 0);
   }
 
   private Batch next() {
@@ -305,8 +334,8 @@ final class RecordQueue {
       waiting.clear();
       waitingBytes = 0;
     }
-    answer(perhaps, new Unknown(why));
-    answer(never, new Unavailable(why));
+    answer(perhaps, new Unknown("the call may have run: " + why));
+    answer(never, new Unavailable("the call did not run: " + why));
     return true;
   }
 

@@ -10,8 +10,17 @@ package io.holdfast.journal;
  */
 public record ReplayProgress(long objects, long facts, long bytesRead, long bytes, long elapsedMs) {
 
+  /** An estimate from less would be nonsense: the first bytes also wait for classes and objects to be made. */
+  private static final double LEAST_SHARE = 0.05;
+
   /** The estimated remaining seconds; -1 while there is no estimate. */
   public long secondsLeft() {
-    return bytesRead == 0 ? -1 : Math.max(0, (bytes - bytesRead) * elapsedMs / bytesRead / 1000);
+    return secondsLeft(bytesRead, bytes, elapsedMs);
+  }
+
+  /** The same for any file. */
+  public static long secondsLeft(long bytesRead, long bytes, long elapsedMs) {
+    return bytesRead == 0 || bytesRead < bytes * LEAST_SHARE ? -1
+        : (long) (Math.max(0, bytes - bytesRead) * (double) elapsedMs / bytesRead / 1000);
   }
 }

@@ -7,8 +7,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The state of a host, as the journal sees it. The journal restores it at the start, and makes snapshots of it. */
+@ApiStatus.Internal
 public interface Replica {
 
   /**

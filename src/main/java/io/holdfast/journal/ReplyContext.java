@@ -1,8 +1,10 @@
 package io.holdfast.journal;
 
 import java.util.concurrent.Executor;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Where the journal completes its futures: the context of an object. Thread-safe and never blocking. */
+@ApiStatus.Internal
 @FunctionalInterface
 public interface ReplyContext extends Executor {
 

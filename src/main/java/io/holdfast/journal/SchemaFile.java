@@ -52,12 +52,17 @@ final class SchemaFile {
         written.forEach((fact, components) -> {
           if (fact.equals(FactCodec.STATE)) {
             compareState(directory.resolve(NAME), type, codec.state(), components, facts.get(fact));
-          } else {
+          } else if (facts.containsKey(fact) || !isOfLaterVersion(components)) {
             compareFact(directory.resolve(NAME), type, fact, components, facts.get(fact));
           }
         });
       }
     });
+  }
+
+  /** An upgrade that was given up leaves such facts here. If one was written, the log itself says so. */
+  private static boolean isOfLaterVersion(Map<String, String> components) {
+    return Integer.parseInt(components.getOrDefault(FactCodec.SINCE, "0")) > Protocol.OWN.latest();
   }
 
   static void write(Path directory, Map<String, Map<String, Map<String, String>>> types) throws IOException {
@@ -119,6 +124,9 @@ final class SchemaFile {
   private static void compare(String where, String next, Map<String, String> before, Map<String, String> now) {
     before.forEach((component, kind) -> {
       String kindNow = now.get(component);
+      if (component.equals(FactCodec.SINCE)) {
+        return;
+      }
       if (kindNow == null) {
         throw new BadJournal(where + "no longer has '" + component + "' (" + kind + ")" + next);
       } else if (!reads(kindNow, kind)) {
@@ -126,7 +134,7 @@ final class SchemaFile {
       }
     });
     now.forEach((component, kind) -> {
-      if (!before.containsKey(component) && !kind.endsWith(OR_NULL)) {
+      if (!before.containsKey(component) && !component.equals(FactCodec.SINCE) && !kind.endsWith(OR_NULL)) {
         throw new BadJournal(where + "has a new component '" + component + "' (" + kind + ") that may not be null; "
             + "make it an Optional" + next);
       }

@@ -43,7 +43,7 @@ final class SnapshotFile {
   static final class Output implements Closeable {
     private final FileChannel channel;
     private final long term;
-    private final long numbers;
+    private final LogHead head;
     private RecordOutput entry;
     private long written;
     private long forced;
@@ -51,13 +51,13 @@ final class SnapshotFile {
     private final List<byte[]> facts = new ArrayList<>(); // of that object, not yet written
     private long factsBytes;
 
-    Output(Path file, long term, long numbers) throws IOException {
+    Output(Path file, long term, LogHead head) throws IOException {
       channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
           StandardOpenOption.WRITE);
       this.term = term;
-      this.numbers = numbers;
+      this.head = head;
       write(ByteBuffer.wrap(MAGIC));
-      entry = Entry.begin(ENTRY_BYTES, term, numbers); // even without objects, because the entry contains the numbers
+      entry = Entry.begin(ENTRY_BYTES, term, head); // even without objects, because the entry contains the head
     }
 
     /** Adds a session, or a call that dropped an object. */
@@ -91,7 +91,7 @@ final class SnapshotFile {
 
     private void record(byte[] record) throws IOException {
       if (entry == null) {
-        entry = Entry.begin(ENTRY_BYTES, term, numbers);
+        entry = Entry.begin(ENTRY_BYTES, term, head);
       }
       Entry.record(entry, record);
       if (entry.length() >= ENTRY_BYTES) {

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
@@ -37,7 +36,7 @@ final class SnapshotRun {
   private final Replica replica;
   private final Supplier<Future<Void>> stored;
   private final DiskRoom room;
-  private final LongSupplier numbers;
+  private final LogHead head;
   private final Executor writer;
   private final TermIndex from;
   private final List<Made> broken = new ArrayList<>();
@@ -45,20 +44,21 @@ final class SnapshotRun {
   private Path unfinished;
   private SnapshotFile.Output out;
   private Replica.Capture objects;
+  private long taken; // of the disk, as far as the room knows
 
   /**
    * @param stored waits until all facts so far are stored
-   * @param numbers the highest incarnation or token given out
+   * @param head what each entry says
    * @param writer runs what writes files
    * @param from the log entry at which the snapshot stands
    */
-  SnapshotRun(LogFiles files, Replica replica, Supplier<Future<Void>> stored, DiskRoom room, LongSupplier numbers,
+  SnapshotRun(LogFiles files, Replica replica, Supplier<Future<Void>> stored, DiskRoom room, LogHead head,
       Executor writer, TermIndex from) {
     this.files = files;
     this.replica = replica;
     this.stored = stored;
     this.room = room;
-    this.numbers = numbers;
+    this.head = head;
     this.writer = writer;
     this.from = from;
   }
@@ -67,7 +67,7 @@ final class SnapshotRun {
   Future<Long> run() {
     onWriter(() -> {
       unfinished = files.unfinishedSnapshot(from);
-      out = new SnapshotFile.Output(unfinished, from.getTerm(), numbers.getAsLong());
+      out = new SnapshotFile.Output(unfinished, from.getTerm(), head);
       for (StoredRecord record : replica.sessions()) {
         out.add(record);
       }
@@ -103,8 +103,6 @@ final class SnapshotRun {
             done.complete(out.written());
           }
         }));
-      } else if (!room.forCalls()) {
-        giveUp(new IOException("the disk is nearly full"));
       } else {
         Captured object = next.result().get();
         if (object.facts() == null) {
@@ -118,9 +116,20 @@ final class SnapshotRun {
   }
 
   private void write(Captured object) throws IOException {
+    requireRoom();
     out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
     for (Object fact : object.facts()) {
+      requireRoom();
       out.fact(object.codec() == null ? (byte[]) fact : object.codec().encode(fact));
+    }
+  }
+
+  /** The free space is measured too rarely for a file that grows this fast. */
+  private void requireRoom() throws IOException {
+    room.taken(out.written() - taken);
+    taken = out.written();
+    if (!room.forLess()) {
+      throw new IOException("the disk is nearly full");
     }
   }
 

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,40 +18,45 @@ import org.slf4j.LoggerFactory;
 final class Snapshots {
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
+  private static final int REST = 10;
+
   private final JournalOptions options;
   private final LogFiles files;
   private final Replica replica;
   private final RecordQueue queue;
   private final DiskRoom room;
-  private final LongSupplier numbers;
+  private final LogHead head;
   private final Executor writer;
   private final Consumer<Runnable> shortener;
 
   // of the log since the latest snapshot; changed by the log's writer
-  private TermIndex whole; // the last entry that does not end within a record
+  private volatile TermIndex whole; // the last entry that does not end within a record
   private long bytes;
   private long records;
   private volatile long snapshotBytes; // the size of the latest snapshot
-  private volatile boolean busy;
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private volatile boolean grown; // since the latest try
+  private volatile long restUntilNs = System.nanoTime();
 
   /**
    * @param replayed what was read before
-   * @param numbers the highest incarnation or token given out
+   * @param head what each entry says
    * @param writer runs what writes and deletes files
    * @param shortener deletes what a new snapshot replaces, then runs what it was given
    */
   Snapshots(JournalOptions options, LogFiles files, EntryReplay replayed, Replica replica, RecordQueue queue,
-      DiskRoom room, LongSupplier numbers, Executor writer, Consumer<Runnable> shortener) throws IOException {
+      DiskRoom room, LogHead head, Executor writer, Consumer<Runnable> shortener) throws IOException {
     this.options = options;
     this.files = files;
     this.replica = replica;
     this.queue = queue;
     this.room = room;
-    this.numbers = numbers;
+    this.head = head;
     this.writer = writer;
     this.shortener = shortener;
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
+    grown = bytes > 0;
     Path latest = files.snapshot();
     snapshotBytes = latest == null ? 0 : Files.size(latest);
     files.deleteOldSnapshots();
@@ -64,26 +69,43 @@ final class Snapshots {
     }
     bytes += batch.entry().length;
     records += batch.records();
-    if (!busy && queue.isOpen() && (bytes >= Math.max(options.getSnapshotBytes(), snapshotBytes)
-        || records >= options.getSnapshotRecords())) {
+    grown = true;
+    if ((bytes >= Math.max(options.getSnapshotBytes(), snapshotBytes) || records >= options.getSnapshotRecords())
+        && queue.isOpen() && busy.compareAndSet(false, true)) {
       bytes = 0;
       records = 0;
       make();
     }
   }
 
+  /**
+   * Shortens the log early if the disk is nearly full: dropped data takes space until then. Called regularly. A try
+   * writes as much as there is room for, so the next one waits ten times as long as it took.
+   */
+  void makeRoom() {
+    if (grown && !room.forCalls() && room.forLess() && System.nanoTime() - restUntilNs >= 0 && queue.isOpen()
+        && busy.compareAndSet(false, true)) {
+      make();
+    }
+  }
+
   private void make() {
-    busy = true;
+    grown = false;
+    long beganNs = System.nanoTime();
     try {
-      new SnapshotRun(files, replica, queue::barrier, room, numbers, writer, whole).run().onComplete(done -> {
+      new SnapshotRun(files, replica, queue::barrier, room, head, writer, whole).run().onComplete(done -> {
+        long nowNs = System.nanoTime();
+        restUntilNs = nowNs + REST * (nowNs - beganNs);
         if (done.succeeded()) {
           snapshotBytes = done.result();
-          writer.execute(() -> shortener.accept(() -> busy = false));
+          writer.execute(() -> shortener.accept(() -> busy.set(false)));
         } else {
-          if (queue.isOpen()) {
+          if (!room.forCalls()) { // the log says already that the disk is full
+            log.debug("no room for a snapshot", done.cause());
+          } else if (queue.isOpen()) {
             log.warn("gave up a snapshot: {}; the log continues without it", String.valueOf(done.cause()));
           }
-          busy = false;
+          busy.set(false);
         }
       });
     } catch (RejectedExecutionException closed) { // the host is stopping

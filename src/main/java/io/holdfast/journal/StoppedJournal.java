@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A journal that no host is using. It holds the lock, so that no host can start meanwhile. Reading does not change it.
  */
+@ApiStatus.Internal
 public final class StoppedJournal implements Closeable {
   private final Path directory;
   private final JournalLock lock;

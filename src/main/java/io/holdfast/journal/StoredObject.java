@@ -10,8 +10,10 @@ import io.holdfast.journal.StoredRecord.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The stored records of one object, still encoded, so that its type need not be known. Thread-safe. */
+@ApiStatus.Internal
 public final class StoredObject {
   private final Made made;
   private Kept kept; // of the snapshot; null if there is none
@@ -60,7 +62,8 @@ public final class StoredObject {
     }
     for (Turn turn : turns) {
       all.addAll(turn.facts());
-      answers.addAll(turn.answers());
+      turn.answers().stream().filter(answer -> !answer.isReceived()).forEach(answer -> // only the class could say more
+          answers.add(new Answer(answer.session(), answer.callId(), answer.result(), answer.failure())));
       for (Progress one : turn.sessions()) {
         note(one, sessions, latest);
       }

@@ -8,11 +8,13 @@ import io.holdfast.journal.JournalRecord.Progress;
 import io.holdfast.journal.JournalRecord.SessionEnded;
 import io.holdfast.journal.JournalRecord.SessionOpened;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A record that was read from the log or a snapshot. Its facts are still encoded, because only the type of their object
  * can read them.
  */
+@ApiStatus.Internal
 public sealed interface StoredRecord
     permits Made, Dropped, SessionOpened, SessionEnded, StoredRecord.Turn, StoredRecord.Kept, StoredRecord.KeptFacts,
     StoredRecord.KeptDrop {

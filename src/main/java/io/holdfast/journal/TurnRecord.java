@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.holdfast.journal.JournalRecord.Answer;
 import io.holdfast.journal.JournalRecord.Progress;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The result of one turn. It is stored as a whole or not at all.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param sessions the sessions whose calls made facts in this turn; they may hold something here, or repeat a call
  * @param answers the answers of the calls that made facts in this turn and may be repeated
  */
+@ApiStatus.Internal
 public record TurnRecord(String object, long incarnation, long firstNumber, List<Object> facts, FactCodec codec,
     List<Progress> sessions, List<Answer> answers) implements JournalRecord {
 }

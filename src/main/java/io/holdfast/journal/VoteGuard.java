@@ -1,93 +1,66 @@
 package io.holdfast.journal;
 
-import io.holdfast.wire.ClusterIdentity;
-import java.util.EnumSet;
 import java.util.function.LongSupplier;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Gives nobody a vote while this voter may still hear from an owner: for the shortest election timeout after the last
+ * Keeps two promises of a voter that Ratis alone would break.
+ *
+ * <p>It gives nobody a vote while it may still hear from an owner: for the shortest election timeout after the last
  * entry or heartbeat that it accepted, and after its own start. This is Raft's rule for leases, and the reason why an
- * owner may answer reads without asking the others ({@link GroupJournal#confirmRead}). Ratis keeps the rule for
- * preliminary votes only, so that one delayed request could depose an owner that works.
+ * owner may answer reads without asking the others ({@link ClusterJournal#confirmRead}). Ratis keeps the rule for
+ * preliminary votes only, so that one delayed request could depose an owner that works. An owner that hands over gives
+ * up its lease first, and then names the candidate that may have the votes.
+ *
+ * <p>It says that it has an entry only when its disk has it. Ratis also says so of an entry that is sent again while
+ * the disk is still writing it, or after that has failed.
  */
-final class VoteGuard implements GrpcServices.Customizer, ServerInterceptor {
+final class VoteGuard {
+  /** The voter that an owner has chosen as the next one. @param term that of the owner */
+  private record Candidate(ByteString voter, long term) {
+  }
+
   private final long quietNs;
   private final LongSupplier nanos;
+  private final LongSupplier stored;
   private volatile long heardNs;
+  private volatile Candidate next = new Candidate(ByteString.EMPTY, -1);
 
   /**
    * @param quietMs the shortest election timeout
    * @param nanos the clock, as {@code System.nanoTime}
+   * @param stored the last entry that the disk of this voter has
    */
-  VoteGuard(long quietMs, LongSupplier nanos) {
+  VoteGuard(long quietMs, LongSupplier nanos, LongSupplier stored) {
     this.quietNs = quietMs * 1_000_000;
     this.nanos = nanos;
+    this.stored = stored;
     heardNs = nanos.getAsLong();
   }
 
-  /** How voters connect to each other: with the keys of their cluster, and behind a guard. */
-  static Parameters connections(ClusterIdentity identity) {
-    Parameters parameters = new Parameters();
-    GrpcConfigKeys.Server.setServicesCustomizer(parameters,
-        new VoteGuard(RatisSettings.LEAST_ELECTION_MS, System::nanoTime));
-    GrpcConfigKeys.TLS.setConf(parameters, GrpcTlsConfig.newBuilder().setKeyManager(identity.keyManager())
-        .setTrustManager(identity.trustManager()).setMutualTls(true).setSslProvider(SslProvider.JDK).build());
-    return parameters;
+  /**
+   * The owner has given up its lease for the rest of its term, so this voter may become the next owner at once. Nobody
+   * else can profit from a late message: it is about one term, in which each voter has one vote.
+   */
+  void allow(String voter, long ownersTerm) {
+    next = new Candidate(ByteString.copyFromUtf8(voter), ownersTerm);
   }
 
-  @Override
-  public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    return builder.intercept(this);
+  boolean refuses(RequestVoteRequestProto vote) {
+    Candidate allowed = next;
+    return !vote.getPreVote() && nanos.getAsLong() - heardNs < quietNs
+        && !(vote.getCandidateTerm() == allowed.term + 1
+            && vote.getServerRequest().getRequestorId().equals(allowed.voter));
   }
 
-  @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-      ServerCallHandler<Q, A> next) {
-    ServerCall<Q, A> answering = new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
-      @Override
-      public void sendMessage(A reply) {
-        if (reply instanceof AppendEntriesReplyProto entries
-            && entries.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
-          heardNs = nanos.getAsLong();
-        }
-        super.sendMessage(reply);
-      }
-    };
-    return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(next.startCall(answering, headers)) {
-      private boolean refused;
-
-      @Override
-      public void onMessage(Q request) {
-        if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()
-            && nanos.getAsLong() - heardNs < quietNs) {
-          refused = true;
-          answering.close(Status.UNAVAILABLE.withDescription("there may be an owner"), new Metadata());
-        } else {
-          super.onMessage(request);
-        }
-      }
-
-      @Override
-      public void onHalfClose() {
-        if (!refused) {
-          super.onHalfClose();
-        }
-      }
-    };
+  /** Whether this reply may leave. Otherwise the owner has to send its entries again. */
+  boolean allows(AppendEntriesReplyProto reply) {
+    if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
+      return true;
+    }
+    heardNs = nanos.getAsLong();
+    return reply.getIsHearbeat() || reply.getMatchIndex() <= stored.getAsLong();
   }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -48,8 +49,18 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
     /** An entry of another owner was replayed, or one without records. */
     void followed(EntryReplay replayed);
 
+    /** The log could not be written, so Ratis writes nothing more to it. Called on any thread. */
+    void failed(Throwable why);
+
+    /** The log has something that this host cannot read, so it applies nothing more. */
+    void unreadable(Throwable why);
+
     /** Writes a snapshot of what was replayed. Blocks. */
     void writeSnapshot(TermIndex from) throws IOException;
+  }
+
+  private interface Reading {
+    void run() throws IOException;
   }
 
   private final LogFiles files;
@@ -57,6 +68,8 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
   private final Events events;
   private final Executor worker;
   private EntryReplay replay;
+  private boolean unreadable;
+  private volatile RaftLog entries; // null until it is needed
   private volatile SnapshotInfo latest; // null if there is none
   private boolean leads; // guarded by this: the first entry of this host's term comes next
   private volatile Ownership owner; // null while another host owns the log; written under the lock
@@ -115,6 +128,20 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
     }
   }
 
+  /** The last entry that the disk has. Called for each entry of another owner, on any thread. */
+  long lastOnDisk() {
+    RaftLog known = entries;
+    if (known == null) {
+      try {
+        known = division().getRaftLog();
+      } catch (IOException e) {
+        return RaftLog.INVALID_LOG_INDEX; // it is being closed
+      }
+      entries = known;
+    }
+    return known.getFlushIndex();
+  }
+
   private RaftServer.Division division() throws IOException {
     return getServer().join().getDivision(getGroupId());
   }
@@ -122,7 +149,7 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
-    try {
+    read(() -> {
       catchUp();
       Ownership now = owner;
       RecordQueue.Batch own = now == null ? null : now.stored(entry);
@@ -133,18 +160,26 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
         replay.entry(entry);
         events.followed(replay);
       }
-    } catch (IOException | RuntimeException | Error e) {
-      log.error("entry {} of the log cannot be read, so this host stops to follow it. Run 'holdfast journal check', or "
-          + "remove this host from the cluster and add it again with an empty data directory", entry.getIndex(), e);
-      throw new IllegalStateException("unreadable entry " + entry.getIndex(), e);
-    }
+    });
     return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  /** Never throws: Ratis would close the log without telling anybody, or spin for ever if it is being closed. */
+  private void read(Reading reading) {
+    try {
+      if (!unreadable) {
+        reading.run();
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      unreadable = true;
+      events.unreadable(e);
+    }
   }
 
   /** An entry without records. The first one of each term is such an entry. */
   @Override
   public void notifyTermIndexUpdated(long newTerm, long index) {
-    try {
+    read(() -> {
       catchUp();
       super.notifyTermIndexUpdated(newTerm, index);
       replay.passed(getLastAppliedTermIndex());
@@ -155,9 +190,7 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
           replica.begin();
         }
       }
-    } catch (IOException e) {
-      throw new IllegalStateException("the log cannot be read again", e);
-    }
+    });
   }
 
   @Override
@@ -180,6 +213,11 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
     return true;
   }
 
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    events.failed(cause);
+  }
+
   // ---------------------------------------------------------------- who owns the log
 
   @Override
@@ -196,7 +234,7 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
       owner = null;
       replica.disown();
       forgetting = CompletableFuture.runAsync(() -> {
-        before.end("another host owns the objects now; repeat the call");
+        before.end("another host owns the objects now");
         replica.begin();
       }, worker);
     }
@@ -242,7 +280,10 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
    */
   @Override
   public long takeSnapshot() throws IOException {
-    catchUp();
+    read(this::catchUp);
+    if (unreadable) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
     if (owner == null) {
       events.writeSnapshot(replay.whole());
     }
@@ -250,14 +291,22 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
     return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();
   }
 
-  /** The owner sends a snapshot, which will replace the files. Called on any thread. */
+  /**
+   * A snapshot has arrived from the owner. It replaces the files after this. Ratis does not force it to the disk, so a
+   * power cut could leave neither. Called on any thread.
+   */
   @Override
   public void pause() {
+    try {
+      files.syncArrived();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the snapshot of the owner could not be written to the disk", e);
+    }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
-  /** The snapshot has arrived. */
+  /** The snapshot is in its place. */
   @Override
   public void reinitialize() throws IOException {
     CompletableFuture<Void> running = forgetting;
@@ -265,7 +314,8 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
       running.join();
       forgetting = null;
     }
-    replaySnapshot();
+    lookForSnapshot();
+    read(this::replaySnapshot);
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }

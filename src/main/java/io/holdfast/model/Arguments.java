@@ -1,7 +1,11 @@
 package io.holdfast.model;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +68,28 @@ public final class Arguments {
       values[i++] = entry.getValue();
     }
     return new Arguments(names, values);
+  }
+
+  /**
+   * Arguments in one value: a list by position, or a dict by name; None when there are none.
+   *
+   * @throws BadArguments when it is neither
+   */
+  public static Arguments of(Value args) {
+    if (args == NoneValue.NONE) {
+      return none();
+    } else if (args instanceof ListValue list) {
+      return positional(list.items());
+    } else if (args instanceof TupleValue tuple) {
+      return positional(tuple.items());
+    } else if (args instanceof DictValue named) {
+      try {
+        return named(named);
+      } catch (IllegalArgumentException e) {
+        throw new BadArguments(e.getMessage());
+      }
+    }
+    throw new BadArguments("'args' must be a list by position or a dict by name, not " + args.typeName());
   }
 
   /** How many there are of both kinds. */

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.value.Value;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * it was. A call is answered exactly once, on the context of the object or of the code that refused it. An entrance
  * that needs another context switches to it itself. Everything but the answer is immutable.
  */
+@ApiStatus.Internal
 public abstract class Call {
   /** The deadline of a call that has none. */
   public static final long NO_DEADLINE = Long.MAX_VALUE;
@@ -33,7 +35,9 @@ public abstract class Call {
   private volatile boolean doubtful;
   private Runnable cancel; // guarded by this, as is cancelled
   private boolean cancelled;
+  private volatile boolean toConfirm;
   private volatile Call repeat; // gets the same answer, as does its own repeat; null for none
+  private CallSpan span; // null unless it is traced at an object
   private Rescue rescue; // null if nobody takes the call over
 
   /** Takes over calls that their object could not finish, because another host has the object now. */
@@ -81,6 +85,24 @@ public abstract class Call {
     return null;
   }
 
+  /**
+   * Whether the caller confirms answers that contain something that the call has removed. If its session ends before
+   * that, the object has it again.
+   */
+  public boolean confirms() {
+    return false;
+  }
+
+  /** Whether the caller has to confirm the answer. */
+  public final boolean isToConfirm() {
+    return toConfirm;
+  }
+
+  /** The caller has to confirm the answer. Called before the call is answered. */
+  public void toConfirm() {
+    toConfirm = true;
+  }
+
   /** Answers the call with a result, unless it has been answered. */
   public final void succeed(Value result) {
     answer(result, null);
@@ -119,6 +141,7 @@ public abstract class Call {
         ? new Unknown(this + " may have run: its answer was lost, and it could not be repeated: "
             + refusal.getMessage())
         : refusal;
+    endSpan(failure);
     Rescue helper = rescue;
     if (helper != null && failure != null && !answered) {
       rescue = null;
@@ -140,12 +163,37 @@ public abstract class Call {
     for (Call each = this; each != null; each = each.repeat) {
       if (!each.answered) {
         each.answered = true;
+        each.endSpan(failure);
+        if (toConfirm) {
+          each.toConfirm();
+        }
         try {
           each.answered(result, failure);
         } catch (RuntimeException | Error bug) { // a caller's own handler may run here: the object goes on without it
           log.error("handling the answer of {} failed", this, bug);
         }
       }
+    }
+  }
+
+  /** The span ends with the answer. */
+  public final void tracedBy(CallSpan begun) {
+    span = begun;
+  }
+
+  /** Tells its span, if it has one. */
+  public final void enters(CallSpan.CallPhase phase) {
+    CallSpan open = span;
+    if (open != null) {
+      open.enter(phase);
+    }
+  }
+
+  private void endSpan(HoldfastException failure) {
+    CallSpan open = span;
+    if (open != null) {
+      span = null;
+      open.end(failure);
     }
   }
 

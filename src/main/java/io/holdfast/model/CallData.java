@@ -1,5 +1,7 @@
 package io.holdfast.model;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * What a call says, whoever made it. {@link Call} adds the way back for the answer.
  *
@@ -9,18 +11,30 @@ package io.holdfast.model;
  * @param deadlineMs in milliseconds on the clock of the host that runs the call; {@link Call#NO_DEADLINE} for none
  * @param guard the lock that protects the call; null for none
  * @param origin the operation of an object that led to the call; null when none did, or none is known
+ * @param trace null when the call is part of none
  */
+@ApiStatus.Internal
 public record CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
-    Guard guard, Origin origin) {
+    Guard guard, Origin origin, TraceContext trace) {
+
+  /** A call that is part of no trace. */
+  public CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
+      Guard guard, Origin origin) {
+    this(target, operation, arguments, caller, deadlineMs, guard, origin, null);
+  }
+
+  /** The same caller, on the same terms, asks for something else. */
+  public CallData asking(CallTarget other, String otherOperation, Arguments otherArguments) {
+    return new CallData(other, otherOperation, otherArguments, caller, deadlineMs, guard, origin, trace);
+  }
 
   /** The same call for this incarnation of its object alone. */
   public CallData withIncarnation(long incarnation) {
-    return new CallData(new CallTarget(target.name(), incarnation), operation, arguments, caller, deadlineMs, guard,
-        origin);
+    return asking(new CallTarget(target.name(), incarnation), operation, arguments);
   }
 
   /** The same call with this deadline. */
   public CallData withDeadline(long newDeadlineMs) {
-    return new CallData(target, operation, arguments, caller, newDeadlineMs, guard, origin);
+    return new CallData(target, operation, arguments, caller, newDeadlineMs, guard, origin, trace);
   }
 }

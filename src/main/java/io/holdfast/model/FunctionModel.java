@@ -14,6 +14,7 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The parameters and the result of one function, such as a lambda. Immutable.
@@ -21,6 +22,7 @@ import java.util.List;
  * <p>A lambda keeps the classes of its parameters, and not what is in a {@code List<Job>}: such items arrive as {@link
  * JavaValues#toJava} makes them. Method references and ordinary classes keep everything.
  */
+@ApiStatus.Internal
 public final class FunctionModel {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 

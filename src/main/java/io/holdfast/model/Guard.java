@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Protects a call with a lock: once the lock has passed to a later holder, the call fails with {@code StaleToken} and
@@ -9,6 +10,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
  * @param lock the lock's name; of an anonymous lock its id
  * @param token the number that acquiring the lock returned, 1 to {@link #GREATEST_TOKEN}
  */
+@ApiStatus.Internal
 public record Guard(String lock, long token) {
   /** The greatest token: the greatest whole number that clients in every language can represent. */
   public static final long GREATEST_TOKEN = (1L << 53) - 1;

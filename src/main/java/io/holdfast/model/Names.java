@@ -1,8 +1,10 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The rules of object names, and how Java names become wire names. */
+@ApiStatus.Internal
 public final class Names {
   /** The longest name, in UTF-16 units as {@link String#length} counts them. */
   public static final int MAX_LENGTH = 255;

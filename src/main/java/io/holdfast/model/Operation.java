@@ -26,6 +26,15 @@ public @interface Operation {
   /** True if the operation can make the object larger. It is {@code Unavailable} while the host is short of memory. */
   boolean grows() default false;
 
+  /**
+   * True if the operation can only make the object smaller, or release something. It also runs when the disk is nearly
+   * full, so that there is a way out.
+   */
+  boolean shrinks() default false;
+
   /** The methods of Python's own type that this operation implements, for example {@code qsize}. */
   String[] python() default {};
+
+  /** Wire names that earlier versions gave the operation. Callers can still use them. They are not listed. */
+  String[] formerly() default {};
 }

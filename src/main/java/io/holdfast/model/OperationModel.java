@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One operation: its name, parameters and result, read from its method once. Calls then use no reflection. Immutable.
  */
+@ApiStatus.Internal
 public final class OperationModel {
   private static final MethodType SPREAD = MethodType.methodType(Object.class, Object.class, Object[].class);
 
@@ -31,7 +33,10 @@ public final class OperationModel {
   private final String doc;
   private final boolean reads;
   private final boolean grows;
+  private final boolean shrinks;
   private final List<String> python;
+  private final List<String> formerly;
+  private final OperationModel former; // see FormerArguments; null for most
   private final Method method;
   private final Parameters parameters;
   private final Conversion result;
@@ -53,7 +58,9 @@ public final class OperationModel {
     doc = declared == null ? "" : declared.value();
     reads = declared != null && declared.reads();
     grows = declared != null && declared.grows();
+    shrinks = declared != null && declared.shrinks();
     python = declared == null ? List.of() : List.of(declared.python());
+    formerly = declared == null ? List.of() : List.of(declared.formerly());
     try {
       parameters = new Parameters(typeName + "." + name,
           Arrays.stream(method.getParameters()).map(p -> new ParameterModel(p, arguments, variables)).toList());
@@ -67,6 +74,13 @@ public final class OperationModel {
     int count = method.getParameterCount();
     waitParameter = IntStream.range(0, count).filter(i -> parameters().get(i).waits()).findFirst().orElse(-1);
     handle = lookup.unreflect(method).asSpreader(Object[].class, count).asType(SPREAD);
+    Method earlier = method.isAnnotationPresent(FormerArguments.class) ? null : former(method);
+    former = earlier == null ? null : new OperationModel(typeName, earlier, arguments, results, variables, lookup);
+  }
+
+  private static Method former(Method method) {
+    return Arrays.stream(method.getDeclaringClass().getMethods()).filter(other -> other.getName().equals(
+        method.getName()) && other.isAnnotationPresent(FormerArguments.class)).findFirst().orElse(null);
   }
 
   /** See {@link #passedOn}. */
@@ -75,7 +89,10 @@ public final class OperationModel {
     this.doc = doc;
     this.reads = reads;
     grows = false;
+    shrinks = false;
     python = List.of();
+    formerly = List.of();
+    former = null;
     method = null;
     parameters = new Parameters(typeName + "." + name, List.of());
     result = new Conversions(Conversions.TypeUse.ANY).of(Value.class, TypeBindings.emptyBindings());
@@ -128,9 +145,19 @@ public final class OperationModel {
     return grows;
   }
 
+  /** See {@link Operation#shrinks}. */
+  public boolean shrinks() {
+    return shrinks;
+  }
+
   /** See {@link Operation#python}. */
   public List<String> python() {
     return python;
+  }
+
+  /** See {@link Operation#formerly}. */
+  List<String> formerly() {
+    return formerly;
   }
 
   /** The parameters, in their order. */
@@ -175,6 +202,9 @@ public final class OperationModel {
    * @throws BadArguments as {@link #bind}; then the method did not run
    */
   public Object run(Object target, Arguments arguments) throws Throwable {
+    if (former != null && !parameters.have(arguments)) {
+      return former.run(target, arguments);
+    }
     return (Object) handle.invokeExact(target, parameters.bind(arguments));
   }
 

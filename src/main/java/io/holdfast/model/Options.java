@@ -10,8 +10,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The options of a type, which are the parameters of its class's only constructor. Immutable. */
+@ApiStatus.Internal
 public final class Options {
   private final Constructor<?> constructor; // null for objects that the program makes itself
   private final Parameters parameters;
@@ -42,6 +44,12 @@ public final class Options {
     Conversions conversions = new Conversions(Conversions.TypeUse.DECLARED_PARAMETER);
     return new Options(typeName, constructors[0], Arrays.stream(constructors[0].getParameters())
         .map(parameter -> new ParameterModel(parameter, conversions, TypeBindings.emptyBindings())).toList());
+  }
+
+  /** Requires that the compiler kept their names. @throws IllegalArgumentException if it did not */
+  public Options named() {
+    Parameters.requireNames(constructor);
+    return this;
   }
 
   /** The options, in the order of the constructor's parameters. */

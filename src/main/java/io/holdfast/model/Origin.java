@@ -3,6 +3,7 @@ package io.holdfast.model;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The operation of an object in whose code a call was made, and the operations that led to it. An object that waits for
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentMap;
  * @param before where that operation was called from; null when no object called it
  * @param length the number of operations in this chain; it begins anew behind {@value #LONGEST}
  */
+@ApiStatus.Internal
 public record Origin(String object, long incarnation, long number, Origin before, int length) {
   /** The most operations that one chain remembers. A longer cycle is not recognised, and ends with its deadline. */
   public static final int LONGEST = 64;

@@ -6,8 +6,10 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
+import org.jetbrains.annotations.ApiStatus;
 
 /** One parameter of an operation, or one option of a type. Immutable. */
+@ApiStatus.Internal
 public final class ParameterModel {
   private final String name;
   private final Type type;

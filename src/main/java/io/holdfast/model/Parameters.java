@@ -3,6 +3,9 @@ package io.holdfast.model;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.value.Value;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Parameter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,8 +20,31 @@ final class Parameters {
     this.models = List.copyOf(models);
   }
 
+  /**
+   * Requires that the compiler kept the names of parameters, because clients use them.
+   *
+   * @throws IllegalArgumentException if it did not
+   */
+  static void requireNames(Executable declared) {
+    if (!Arrays.stream(declared.getParameters()).allMatch(Parameter::isNamePresent)) {
+      throw new IllegalArgumentException(declared.getDeclaringClass().getName() + " was compiled without the names of "
+          + "its parameters, which clients use; compile with -parameters");
+    }
+  }
+
   List<ParameterModel> models() {
     return models;
+  }
+
+  /** Whether there is a parameter for each argument. */
+  boolean have(Arguments arguments) {
+    for (int i = arguments.positionalCount(); i < arguments.size(); i++) {
+      String name = arguments.name(i);
+      if (models.stream().noneMatch(model -> model.name().equals(name))) {
+        return false;
+      }
+    }
+    return arguments.positionalCount() <= models.size();
   }
 
   /** The values in the order of the parameters, defaults filled in. */

@@ -4,8 +4,10 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A call whose answer completes a future, on the thread that answers the call. */
+@ApiStatus.Internal
 public class PromisedCall extends Call {
   private final Promise<Value> answer = Promise.promise();
 
@@ -24,6 +26,17 @@ public class PromisedCall extends Call {
       @Override
       public HoldfastException refusalOf(Value result) {
         return original.refusalOf(result);
+      }
+
+      @Override
+      public boolean confirms() {
+        return original.confirms();
+      }
+
+      @Override
+      public void toConfirm() {
+        super.toConfirm();
+        original.toConfirm();
       }
     };
     original.onCancel(call::cancel);

@@ -19,12 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Converts one record class to values and back: a record is the dict of its components, by their names in snake case.
  * Python takes no dict as a key: there a record is the tuple of its components. Journals keep facts in this form.
  * Thread-safe.
  */
+@ApiStatus.Internal
 public final class RecordShape implements Conversion {
   private static final int SCALAR_WEIGHT = 8;
   private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);

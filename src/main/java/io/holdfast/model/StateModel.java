@@ -8,8 +8,10 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** How a plain class with a {@link StateForm} gives and takes its state. Read from the class once. Immutable. */
+@ApiStatus.Internal
 public final class StateModel {
   private final Class<?> type;
   private final long version;

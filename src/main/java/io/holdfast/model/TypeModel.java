@@ -19,8 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A shared type: its name and operations, read from its declaration once. Immutable. */
+@ApiStatus.Internal
 public final class TypeModel {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 
@@ -44,6 +46,7 @@ public final class TypeModel {
       for (Method method : methods) {
         OperationModel operation = new OperationModel(name, method, arguments, results,
             type.findSuperType(method.getDeclaringClass()).getBindings(), lookup);
+        operation.formerly().forEach(former -> byOtherName.put(former, operation));
         if (byName.putIfAbsent(operation.name(), operation) != null) {
           throw new IllegalArgumentException(declaration.getName() + " declares " + method.getName()
               + " more than once; operations need different names, because clients call them by name alone");
@@ -109,6 +112,16 @@ public final class TypeModel {
         declared == null ? "" : declared.doc(), declared == null ? "" : declared.python(),
         variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound), methods,
         new Conversions(Conversions.TypeUse.DECLARED_PARAMETER), new Conversions(Conversions.TypeUse.ANY));
+  }
+
+  /**
+   * Reads an interface for a host, as {@link #of} does. Its parameters need names, because clients in other languages
+   * use them. Java clients do not: their copy of the interface may lack them.
+   */
+  public static TypeModel ofHosted(Class<?> declaration) {
+    TypeModel model = of(declaration);
+    model.byMethod.keySet().forEach(Parameters::requireNames);
+    return model;
   }
 
   private static void requireOperation(Class<?> declaration, Method method, boolean shared) {

@@ -7,16 +7,19 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
+import io.holdfast.model.TraceContext;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.wire.CallFields;
+import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A call that came as a JSON message over the event bus: the public contract of the object addresses.
@@ -25,6 +28,7 @@ import java.util.function.Consumer;
  * a {@code ReplyException} whose code is the error's number and whose message is {@code "Label: what went wrong"}, for
  * the object's own exceptions {@code "Failed: Type: message"}.
  */
+@ApiStatus.Internal
 public final class BusCall extends Call {
   /** Unlike Vert.x's own, it reads texts of any length. */
   private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
@@ -47,7 +51,7 @@ public final class BusCall extends Call {
       if (!(sent instanceof JsonObject body)) {
         throw new BadArguments("a call is a JSON object {\"op\": …, \"args\": …}");
       }
-      call = new BusCall(message, read(body, object, nowMs));
+      call = new BusCall(message, read(body, message.headers(), object, nowMs));
     } catch (BadArguments | IllegalArgumentException | MalformedValue | EncodeException e) {
       refuse(message, new BadArguments("a call of '" + object + "' is malformed: " + e.getMessage()));
       return;
@@ -58,8 +62,10 @@ public final class BusCall extends Call {
     next.accept(call);
   }
 
-  private static CallData read(JsonObject body, String object, long nowMs) {
+  private static CallData read(JsonObject body, MultiMap headers, String object, long nowMs) {
     CallFields fields = new CallFields();
+    fields.traceParent = headers.get(TraceContext.PARENT); // where the tracer of Vert.x puts them
+    fields.traceState = headers.get(TraceContext.STATE);
     try (JsonParser in = ValueJson.FACTORY.createParser(body.encode())) {
       in.nextToken();
       for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {

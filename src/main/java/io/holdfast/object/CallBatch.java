@@ -8,10 +8,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectOperations.BatchCall;
-import io.holdfast.value.DictValue;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.NoneValue;
-import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
@@ -33,24 +29,27 @@ final class CallBatch {
   static final long LONGEST_MS = 2_000;
 
   private final LiveObject live;
-  private final RunningTurn turn;
-  private final Completion completion;
-  private final List<BatchStep> steps;
+  private final Turn turn;
   private final long beganMs;
   private final boolean beganShortOfMemory;
   private boolean needsCopy;
   private SharedObject<?> copy; // null while the calls run on the object itself
   private final List<Object> factsOfCopy = new ArrayList<>();
 
-  private record BatchStep(OperationModel operation, Arguments arguments) {
+  private BatchStep running;
+
+  /** @param forCaller whether the caller alone gets the result: what it contains goes back if it is not received */
+  private record BatchStep(OperationModel operation, Arguments arguments, boolean forCaller) {
   }
 
-  /** @throws HoldfastException when one of the calls may not run: then none does */
-  CallBatch(LiveObject live, RunningTurn turn, Completion completion, List<BatchCall> calls) {
+  /** @throws BadArguments when the object takes no batch */
+  CallBatch(LiveObject live, Turn turn) {
+    if (live.object instanceof PlainObject<?>) {
+      throw new BadArguments("'" + live.name + "' is an object of a plain class, whose changes cannot be "
+          + "undone, so it takes no batch; make the calls one by one");
+    }
     this.live = live;
     this.turn = turn;
-    this.completion = completion;
-    steps = steps(calls);
     beganMs = turn.nowMs();
     beganShortOfMemory = live.host.shortOfMemory();
   }
@@ -59,19 +58,18 @@ final class CallBatch {
    * Runs the calls in their order, in the name of the call that is current.
    *
    * @return their results
-   * @throws HoldfastException as the call that failed; the object is as it was
+   * @throws HoldfastException as the call that failed, or that may not run; the object is as it was
    */
-  List<Value> run() {
-    live.object.catchUp(); // what is due by now is not the batch's, and is not undone with it
-    completion.begin(turn.current());
-    turn.batch(this);
+  List<Value> run(List<BatchCall> calls) {
+    List<BatchStep> steps = steps(calls);
+    begin();
     List<Value> results;
     try {
-      results = perform(live.object);
+      results = perform(live.object, steps);
       if (results == null) {
         copy = copied();
         copy.attach(turn);
-        results = perform(copy);
+        results = perform(copy, steps);
       }
     } finally {
       turn.batch(null);
@@ -83,21 +81,47 @@ final class CallBatch {
     return results;
   }
 
+  /** From now on, what the present call does is part of the batch. */
+  void begin() {
+    live.object.catchUp(); // what is due by now is not the batch's, and is not undone with it
+    turn.beginUndoable();
+    turn.batch(this);
+  }
+
+  /**
+   * Runs one call of a batch that has calls of other objects, too.
+   *
+   * @param done how many calls of the batch have run
+   * @param passedOn whether a later call of the batch gets its result
+   */
+  Value run(BatchCall call, int done, boolean passedOn) throws Throwable {
+    BatchStep step = step(call, passedOn);
+    requireTimeAndMemory(done, step.operation());
+    Value result = null;
+    Throwable failure = null;
+    try {
+      result = perform(live.object, step);
+    } catch (Throwable e) {
+      failure = e;
+    }
+    if (needsCopy) { // also when the operation has caught what said so
+      throw new BadArguments("'" + live.name + "' cannot undo this operation, so it takes no batch with other objects; "
+          + "call it alone");
+    } else if (failure != null) {
+      throw failure;
+    }
+    return result;
+  }
+
   // ---------------------------------------------------------------- what may not run is refused before anything does
 
   private List<BatchStep> steps(List<BatchCall> calls) {
-    if (live.object instanceof PlainObject<?>) {
-      throw new BadArguments("'" + live.name + "' is an object of a plain class, whose changes cannot be "
-          + "undone, so it takes no batch; make the calls one by one");
-    }
-    if (calls.size() > MOST_CALLS) {
-      throw new TooLarge("a batch has at most " + MOST_CALLS + " calls, not " + calls.size() + "; send several");
-    }
+    requireFew(calls.size());
     List<BatchStep> checked = new ArrayList<>(calls.size());
     for (int i = 0; i < calls.size(); i++) {
       BatchCall call = calls.get(i);
       try {
-        checked.add(step(call));
+        checked.add(step(call, false));
       } catch (HoldfastException refused) {
         throw prefixed(place(i, calls.size(), call.op()), refused);
       }
@@ -105,39 +129,28 @@ final class CallBatch {
     return checked;
   }
 
-  private BatchStep step(BatchCall call) {
+  /** @throws TooLarge when a batch cannot have so many calls */
+  static void requireFew(int calls) {
+    if (calls > MOST_CALLS) {
+      throw new TooLarge("a batch has at most " + MOST_CALLS + " calls, not " + calls + "; send several");
+    }
+  }
+
+  private BatchStep step(BatchCall call, boolean passedOn) {
     if (ObjectOperations.MODEL.find(call.op()) != null) {
       throw new BadArguments("a batch takes operations of the object's type only; call this one alone");
     }
     OperationModel operation = live.type.model().operation(call.op());
-    if (operation.grows() && live.host.shortOfMemory()) {
-      throw new Unavailable("the batch was refused: the host's memory is nearly full; take items out, drop objects, "
-          + "or give the host a larger heap (-Xmx)");
+    if (operation.grows()) {
+      live.requireRoomToGrow("the batch");
     }
-    return new BatchStep(operation, arguments(call.args()));
-  }
-
-  private static Arguments arguments(Value args) {
-    if (args == NoneValue.NONE) {
-      return Arguments.none();
-    } else if (args instanceof ListValue list) {
-      return Arguments.positional(list.items());
-    } else if (args instanceof TupleValue tuple) {
-      return Arguments.positional(tuple.items());
-    } else if (args instanceof DictValue named) {
-      try {
-        return Arguments.named(named);
-      } catch (IllegalArgumentException e) {
-        throw new BadArguments(e.getMessage());
-      }
-    }
-    throw new BadArguments("'args' must be a list by position or a dict by name, not " + args.typeName());
+    return new BatchStep(operation, Arguments.of(call.args()), operation.answersWithData() && !passedOn);
   }
 
   // ---------------------------------------------------------------- running
 
   /** @return null when it has to be done on a copy */
-  private List<Value> perform(SharedObject<?> object) {
+  private List<Value> perform(SharedObject<?> object, List<BatchStep> steps) {
     List<Value> results = new ArrayList<>(steps.size());
     long weight = 0;
     for (int i = 0; i < steps.size(); i++) {
@@ -146,11 +159,7 @@ final class CallBatch {
       try {
         requireTimeAndMemory(i, operation);
         Value result = perform(object, steps.get(i));
-        weight += Weight.of(List.of(result), HEAVIEST_RESULTS);
-        if (weight >= HEAVIEST_RESULTS) {
-          throw new TooLarge("the results of the batch take more than " + HEAVIEST_RESULTS + " bytes up to here, the "
-              + "limit; ask for less in one batch");
-        }
+        weight = weightWith(result, weight);
         results.add(result);
       } catch (Throwable e) {
         failure = Failures.of(e);
@@ -158,7 +167,7 @@ final class CallBatch {
       boolean beginsAgain = needsCopy && copy == null; // also when the operation has caught what said so
       if (failure != null || beginsAgain) {
         live.requireAlive(); // when a fact could not be applied there is no state to go back to
-        completion.undo();
+        turn.undo();
       }
       if (beginsAgain) {
         return null;
@@ -167,6 +176,16 @@ final class CallBatch {
       }
     }
     return results;
+  }
+
+  /** @throws TooLarge when the results weigh too much with this one */
+  static long weightWith(Value result, long before) {
+    long weight = before + Weight.of(List.of(result), HEAVIEST_RESULTS);
+    if (weight >= HEAVIEST_RESULTS) {
+      throw new TooLarge("the results of the batch take more than " + HEAVIEST_RESULTS + " bytes up to here, the "
+          + "limit; ask for less in one batch");
+    }
+    return weight;
   }
 
   /**
@@ -188,7 +207,8 @@ final class CallBatch {
     }
   }
 
-  private static Value perform(SharedObject<?> object, BatchStep step) throws Throwable {
+  private Value perform(SharedObject<?> object, BatchStep step) throws Throwable {
+    running = step;
     Object answer = object.run(step.operation(), step.arguments());
     if (answer instanceof Future<?> future) {
       if (future.failed()) {
@@ -228,7 +248,7 @@ final class CallBatch {
       throw new IllegalStateException("this type cannot undo " + fact.getClass().getSimpleName()
           + "; the batch begins again on a copy");
     }
-    completion.addUndo(undo);
+    turn.noteUndo(fact, undo, running.forCaller());
     return true;
   }
 
@@ -254,12 +274,12 @@ final class CallBatch {
 
   // ---------------------------------------------------------------- failures
 
-  private static String place(int index, int size, String operation) {
+  static String place(int index, int size, String operation) {
     return "call " + (index + 1) + " of " + size + " of the batch, '"
         + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…") + "': ";
   }
 
-  private static HoldfastException prefixed(String place, HoldfastException failure) {
+  static HoldfastException prefixed(String place, HoldfastException failure) {
     return failure instanceof Failed failed
         ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack())
         : HoldfastException.of(failure.code(), place + failure.getMessage());

@@ -13,15 +13,13 @@ import io.holdfast.model.OperationModel;
 /** Decides whether a call may run. A repeated call does not: it gets the answer of its original. */
 final class CallChecks {
   private final LiveObject live;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final ObjectSessions sessions;
-  private final TurnOutcome outcome;
 
-  CallChecks(LiveObject live, RunningTurn turn, ObjectSessions sessions, TurnOutcome outcome) {
+  CallChecks(LiveObject live, Turn turn, ObjectSessions sessions) {
     this.live = live;
     this.turn = turn;
     this.sessions = sessions;
-    this.outcome = outcome;
   }
 
   /** @throws HoldfastException when the call is for an earlier object of the name, or its deadline has passed */
@@ -36,20 +34,22 @@ final class CallChecks {
     }
   }
 
-  /** @throws Unavailable when the journal, or the host's memory, has no room for what the operation may do */
+  /** @throws HoldfastException when the journal, the memory or a quota has no room for what the operation may do */
   void requireRoom(Call call, OperationModel operation) {
     if (!operation.reads()) {
-      requireJournal(call);
+      requireJournal(call, operation.shrinks());
     }
-    if (operation.grows() && live.host.shortOfMemory()) {
-      throw new Unavailable(call + " was refused: the host's memory is nearly full; take items out, drop objects, "
-          + "or give the host a larger heap (-Xmx)");
+    if (operation.grows()) {
+      live.requireRoomToGrow(call);
     }
   }
 
-  /** @throws Unavailable when the journal takes nothing now: the call has not run */
-  void requireJournal(Call call) {
-    String refusal = live.host.journal().refusal();
+  /**
+   * @param shrinks see {@link OperationModel#shrinks}
+   * @throws Unavailable when the journal takes nothing now: the call has not run
+   */
+  void requireJournal(Call call, boolean shrinks) {
+    String refusal = live.host.journal().refusal(shrinks);
     if (refusal != null) {
       throw new Unavailable(call + " was not run: " + refusal);
     }
@@ -67,7 +67,7 @@ final class CallChecks {
       return;
     }
     if (operation.reads()) {
-      requireJournal(call); // for a call that writes it was checked before
+      requireJournal(call, false); // for a call that writes it was checked before
     } else { // reads run again when repeated
       call.markFacts();
     }
@@ -90,30 +90,37 @@ final class CallChecks {
   boolean answersRepeat(Call call, OperationModel operation) {
     Caller caller = call.caller();
     if (operation.reads()) { // one that waits would make its caller wait in two places
-      return operation.waitParameter() >= 0 && caller.repeatable()
-          && joinsParked(call, sessions.find(caller.session()));
+      ObjectSession known = operation.waitParameter() >= 0 && caller.repeatable() ? sessions.find(caller.session())
+          : null;
+      return known != null && (getsKeptAnswer(call, known) || joinsParked(call, known));
     }
     ObjectSession session = sessions.admit(call);
     if (session == null) {
       return false;
     }
-    if (!session.isNew(caller.callId())) {
-      ObjectSession.KeptAnswer answer = session.find(caller.callId());
-      if (answer != null) {
-        call.markFacts(); // its original made them, perhaps in a turn that is not kept yet
-        outcome.answer(call, answer.result(), answer.failure());
-        return true;
-      }
-      if (joinsParked(call, session)) {
-        return true;
-      }
+    if (!session.isNew(caller.callId()) && (getsKeptAnswer(call, session) || joinsParked(call, session))) {
+      return true;
     }
     sessions.requireRoom(session);
     return false;
   }
 
+  private boolean getsKeptAnswer(Call repeat, ObjectSession session) {
+    long callId = repeat.caller().callId();
+    ObjectSession.KeptAnswer answer = callId > session.highestSeen() ? null : session.find(callId);
+    if (answer == null) {
+      return false;
+    }
+    repeat.markFacts(); // its original made them, perhaps in a turn that is not kept yet
+    if (answer.isToConfirm()) {
+      repeat.toConfirm();
+    }
+    turn.answers().add(repeat, answer.result, answer.failure);
+    return true;
+  }
+
   private static boolean joinsParked(Call repeat, ObjectSession session) {
-    Waiter<?> original = session == null ? null : session.parked(repeat.caller().callId());
+    Waiter<?> original = session.parked(repeat.caller().callId());
     if (original != null) {
       original.call().joinedBy(repeat);
     }

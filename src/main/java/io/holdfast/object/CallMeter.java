@@ -1,8 +1,10 @@
 package io.holdfast.object;
 
 import io.holdfast.error.ErrorCode;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Receives the metrics of one object type. Called for every call: implementations must be thread-safe and fast. */
+@ApiStatus.Internal
 public interface CallMeter {
   /** Counts nothing. */
   CallMeter NONE = new CallMeter() { };

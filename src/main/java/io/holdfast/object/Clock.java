@@ -6,6 +6,14 @@ public interface Clock {
   /** Milliseconds since an arbitrary moment. */
   long nowMs();
 
+  /**
+   * Milliseconds since 1970. People can set this clock, and each host has its own, so use it only for what they want
+   * at a time of day.
+   */
+  default long wallMs() {
+    return System.currentTimeMillis();
+  }
+
   /** Runs the action once, that many milliseconds from now, on the object's context. */
   Timer after(long delayMs, Runnable action);
 

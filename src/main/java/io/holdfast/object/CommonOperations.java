@@ -18,21 +18,16 @@ final class CommonOperations implements ObjectOperations {
   private static final int MOST_LISTED = 1000;
 
   private final LiveObject live;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final ObjectState state;
   private final ObjectSessions sessions;
-  private final Completion completion;
-  private final TurnOutcome outcome;
   private final Expiry expiry;
 
-  CommonOperations(LiveObject live, RunningTurn turn, ObjectState state, ObjectSessions sessions, Completion completion,
-      TurnOutcome outcome, Expiry expiry) {
+  CommonOperations(LiveObject live, Turn turn, ObjectState state, ObjectSessions sessions, Expiry expiry) {
     this.live = live;
     this.turn = turn;
     this.state = state;
     this.sessions = sessions;
-    this.completion = completion;
-    this.outcome = outcome;
     this.expiry = expiry;
   }
 
@@ -90,12 +85,12 @@ final class CommonOperations implements ObjectOperations {
 
   @Override
   public Future<List<Value>> batch(List<BatchCall> calls) {
-    return Future.succeededFuture(new CallBatch(live, turn, completion, calls).run());
+    return Future.succeededFuture(new CallBatch(live, turn).run(calls));
   }
 
   @Override
   public Future<DictValue> facts(long from, int most, Wait wait) {
-    return outcome.feed(next -> new Feed(live, turn, state, next)).facts(from, most, wait);
+    return turn.feed(next -> new Feed(live, turn, state, next)).facts(from, most, wait);
   }
 
   private DictValue description() {
@@ -103,13 +98,13 @@ final class CommonOperations implements ObjectOperations {
     details.put(Value.of("name"), Value.of(live.name));
     details.put(Value.of("type"), Value.of(live.type.name()));
     details.put(Value.of("incarnation"), Value.of(live.incarnation));
-    details.put(Value.of("options"), live.options);
+    details.put(Value.of("options"), HostNotes.without(live.options));
     details.put(Value.of("operations"), new ListValue(live.type.model().operations().stream()
         .map(OperationModel::name).sorted().map(Value::of).toList()));
     details.put(Value.of("durability"), Value.of(live.host.journal().durable() ? "journal" : "memory"));
-    details.put(Value.of("facts"), Value.of(outcome.factNumber()));
-    details.put(Value.of("waiting"), Value.of(turn.parked().count() - outcome.watching()));
-    details.put(Value.of("watching"), Value.of(outcome.watching()));
+    details.put(Value.of("facts"), Value.of(turn.factNumber()));
+    details.put(Value.of("waiting"), Value.of(turn.parked().present() - turn.watching()));
+    details.put(Value.of("watching"), Value.of(turn.watching()));
     if (expiry.isSet()) {
       details.put(Value.of("expires_in_ms"), Value.of(expiry.leftMs()));
     }

@@ -87,7 +87,7 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
       turn().live().host.runOnWorker(() -> {
         takeOver();
         return null;
-      }).onComplete(done -> turn().run(this::begun));
+      }).onComplete(done -> turn().next(this::begun));
     }
   }
 

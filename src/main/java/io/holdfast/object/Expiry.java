@@ -3,17 +3,19 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.CommonFact.ExpirySet;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The clock of an object that expires. The facts say whether an object expires; this class decides when. The full time
  * starts again when the host restarts.
  */
+@ApiStatus.Internal
 public final class Expiry {
   /** Ten years. */
   public static final long LONGEST_TTL_MS = 315_360_000_000L;
 
   private final LiveObject live;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final Runnable expire;
   private long dueMs = Long.MAX_VALUE;
   private Clock.Timer timer;
@@ -21,7 +23,7 @@ public final class Expiry {
   private boolean waitedIn; // at the end of the latest turn, if it ends when idle
 
   /** @param expire ends the object, in a turn */
-  Expiry(LiveObject live, RunningTurn turn, Runnable expire) {
+  Expiry(LiveObject live, Turn turn, Runnable expire) {
     this.live = live;
     this.turn = turn;
     this.expire = expire;
@@ -56,7 +58,7 @@ public final class Expiry {
     if (timer == null || dueMs < firesMs) { // one that fires too early is set again then
       stop();
       firesMs = dueMs;
-      timer = live.host.clock().after(Math.max(1, dueMs - nowMs()), () -> turn.run(this::fired));
+      timer = live.host.clock().after(Math.max(1, dueMs - nowMs()), () -> turn.next(this::fired));
     }
   }
 

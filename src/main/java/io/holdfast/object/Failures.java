@@ -11,8 +11,10 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Turns what an operation threw into an error that can be sent to its caller. */
+@ApiStatus.Internal
 public final class Failures {
   private static final int LONGEST_STACK = 4096;
 

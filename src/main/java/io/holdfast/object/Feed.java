@@ -49,7 +49,7 @@ final class Feed {
   private static final StringValue SESSION = new StringValue("session");
 
   private final LiveObject live;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final ObjectState state;
   private final ObjectLimits limits;
   private final FactCodec codec;
@@ -81,7 +81,7 @@ final class Feed {
   private long stateWeight;
 
   /** @param next the number of the first fact that will be appended */
-  Feed(LiveObject live, RunningTurn turn, ObjectState state, long next) {
+  Feed(LiveObject live, Turn turn, ObjectState state, long next) {
     this.live = live;
     this.turn = turn;
     this.state = state;
@@ -171,6 +171,9 @@ final class Feed {
   /** See {@link ObjectOperations#facts}. */
   Future<DictValue> facts(long from, int most, Wait wait) {
     long last = state.factNumber();
+    if (from > last + 1 && live.object.passesCallsOn()) { // the owner before had facts that no journal keeps
+      return facts(0, most, wait);
+    }
     if (from < 0 || from > last + 1) {
       throw new BadArguments("facts: 'from' must be at most " + (last + 1) + ", because '" + live.name + "' has "
           + "made " + last
@@ -206,7 +209,7 @@ final class Feed {
     roundSet = true;
     long pauseMs = pausedUntilMs - live.host.clock().nowMs();
     if (pauseMs <= 0) {
-      live.host.run(() -> turn.run(this::round));
+      live.host.run(() -> turn.next(this::round));
     } else {
       turn.after(pauseMs, this::round);
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>Tasks for one loop run in the order in which they were given. While a loop runs the tasks that it was given, it
  * collects those that they make for others, such as answers.
  */
+@ApiStatus.Internal
 public final class HandoffBatch {
   private static final Logger LOG = LoggerFactory.getLogger(HandoffBatch.class);
   /** Handed over at once when they are so many, so that the other loop need not wait for the end of a long burst. */

@@ -2,6 +2,8 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import java.util.function.Consumer;
@@ -21,15 +23,16 @@ final class LiveObject {
   final DictValue options;
   final SharedObject<?> object;
   final CommonState common = new CommonState();
-  final ObjectHost host;
+  final ObjectEnvironment host;
+  Footprint footprint; // null unless the object counts for a quota
   private final Consumer<HoldfastException> breakOff;
   private long progress; // when it was last looked at, see Use
   private long stillSinceMs; // 0 before the first look
   private HoldfastException whyEnded; // null while calls can run
 
   /** @param breakOff ends the object, perhaps in the middle of a turn, because its state cannot be relied on */
-  LiveObject(String name, long incarnation, ObjectType type, DictValue options, SharedObject<?> object, ObjectHost host,
-      Consumer<HoldfastException> breakOff) {
+  LiveObject(String name, long incarnation, ObjectType type, DictValue options, SharedObject<?> object,
+      ObjectEnvironment host, Consumer<HoldfastException> breakOff) {
     this.name = name;
     this.incarnation = incarnation;
     this.type = type;
@@ -62,12 +65,44 @@ final class LiveObject {
 
   void end(HoldfastException why) {
     whyEnded = why;
+    countAs(null);
+  }
+
+  /** @param next null if the object counts for no quota */
+  void countAs(Footprint next) {
+    if (footprint != null) {
+      footprint.end();
+    }
+    footprint = next;
+  }
+
+  /**
+   * @param what would make the object larger, for the message
+   * @throws HoldfastException when the host's memory is nearly full, or a quota is used up
+   */
+  void requireRoomToGrow(Object what) {
+    if (host.shortOfMemory()) {
+      throw new Unavailable(what + " was refused: the host's memory is nearly full; take items out, drop objects, "
+          + "or give the host a larger heap (-Xmx)");
+    }
+    String refusal = footprint == null ? null : footprint.refusal();
+    if (refusal != null) {
+      throw new TooLarge(what + " was refused: " + refusal);
+    }
   }
 
   /** @throws HoldfastException when the object has ended, perhaps in this turn, so that nothing may go on */
   void requireAlive() {
     if (whyEnded != null) {
       throw whyEnded;
+    }
+  }
+
+  /** @throws Unavailable when not all hosts of the cluster have the version that can read this fact */
+  void requireReadable(Object fact) {
+    if (!type.facts().isReadable(fact, host.journal().protocol())) {
+      throw new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
+          + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
     }
   }
 

@@ -8,8 +8,8 @@ package io.holdfast.object;
  * }</pre>
  */
 public final class ObjectLimits {
-  private int parkedCalls = 100_000;
-  private int queuedCalls = 100_000;
+  private volatile int parkedCalls = 100_000; // these two may change while the host runs
+  private volatile int queuedCalls = 100_000;
   private int answersPerSession = 10_000;
   private int historyFacts = 4_096;
   private int historyBytes = 1 << 20;

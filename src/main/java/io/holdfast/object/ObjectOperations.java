@@ -13,15 +13,18 @@ import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The operations of every object, whatever its type. A type cannot declare operations with these names. */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {
   /** The operations as declared here. */
+  @ApiStatus.Internal
   TypeModel MODEL = TypeModel.of(ObjectOperations.class);
 
-  @Operation(value = "Returns the object's name, type, incarnation and options, the number of its facts and of its "
-      + "waiting callers, and what its type adds.", reads = true)
+  @Operation(value = "Returns the object's name, type, incarnation and options, the number of its facts, and what its "
+      + "type adds. 'waiting' is the number of waiting callers, without those whose clients have lost their "
+      + "connection.", reads = true)
   Future<DictValue> describe();
 
   @Operation(value = "Returns who holds the object, since when and until when, and which calls wait for it, in their "
@@ -29,8 +32,8 @@ public interface ObjectOperations {
       reads = true)
   Future<Who> who(@Default("100") int most);
 
-  @Operation("Removes the object and frees its name. Calls that wait in it fail with ObjectGone. A broken object can "
-      + "be dropped too.")
+  @Operation(value = "Removes the object and frees its name. Calls that wait in it fail with ObjectGone. A broken "
+      + "object can be dropped too.", shrinks = true)
   Future<Void> drop();
 
   @Operation("Cancels a waiting call of the same session, given its number: it fails with Cancelled. Returns true if "
@@ -40,7 +43,8 @@ public interface ObjectOperations {
   @Operation("Puts back what a call of the same session removed, given its number, because the caller cannot use the "
       + "result. The item of a queue's get is next again; the entry of a dict's pop is there again. Returns false if "
       + "the object has no place for it any more, or no longer knows the call. An object knows a numbered call until "
-      + "its session confirms the answer with a higher floor, or the host restarts.")
+      + "its session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client "
+      + "confirms its answers.")
   Future<Boolean> putBack(long call);
 
   @Operation("Drops the object after ttl_ms milliseconds, from 1 ms to ten years. Calling this again restarts the "
@@ -68,15 +72,13 @@ public interface ObjectOperations {
   Future<List<Value>> batch(List<BatchCall> calls);
 
   /**
-   * The operations that a batch with these arguments would call.
+   * The calls of a batch with these arguments.
    *
    * @throws io.holdfast.error.HoldfastException.BadArguments when the arguments do not fit {@link #batch}
    */
   @SuppressWarnings("unchecked") // what the declaration says
-  static Set<String> operationsOfBatch(Arguments arguments) {
-    Set<String> operations = new LinkedHashSet<>();
-    ((List<BatchCall>) MODEL.find("batch").bind(arguments)[0]).forEach(call -> operations.add(call.op()));
-    return operations;
+  static List<BatchCall> callsOfBatch(Arguments arguments) {
+    return (List<BatchCall>) MODEL.find("batch").bind(arguments)[0];
   }
 
   @Operation(value = "Returns the object's facts from the given number on, oldest first, and waits until there is "
@@ -85,4 +87,10 @@ public interface ObjectOperations {
       + "Its state is the list of facts that gives the object's state after fact 'number'. It is null when the state "
       + "is too large or the class has none; then read it with the type's own operations.", reads = true)
   Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait);
+
+  /** @deprecated Use {@link #callsOfBatch}. */
+  @Deprecated
+  static Set<String> operationsOfBatch(Arguments arguments) {
+    return new LinkedHashSet<>(callsOfBatch(arguments).stream().map(BatchCall::op).toList());
+  }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -11,16 +10,25 @@ import io.holdfast.journal.CommonFact.ExpirySet;
 import io.holdfast.journal.JournalRecord.CallNumber;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.StoredRecord.Kept;
-import io.holdfast.journal.StoredRecord.Turn;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallSpan;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,14 +38,14 @@ import org.slf4j.LoggerFactory;
  * <ol>
  * <li>{@link TurnQueue} lets one turn run at a time.
  * <li>{@link CallChecks} decides whether the call may run; {@link ObjectSessions} has the answers of repeated calls.
- * <li>{@link SharedObject} runs the operation. Its facts take effect through {@link RunningTurn}.
- * <li>{@link Completion} makes the call's answer of the result.
+ * <li>{@link Turn} runs the operation of the {@link SharedObject}, applies its facts, and makes the answer.
  * <li>{@link ParkedCallers} serves waiting callers that can go on now.
- * <li>{@link TurnOutcome} gives the turn to the journal, and the answers to their callers once it is kept.
+ * <li>{@link Turn} gives the facts to the journal, and the answers to their callers once they are kept.
  * </ol>
  *
- * <p>Not thread-safe: every method runs on the object's context, except the two of {@link SessionLedger.Member}.
+ * <p>Not thread-safe: every method runs on the object's context, except those of {@link SessionLedger.Member}.
  */
+@ApiStatus.Internal
 public final class ObjectRuntime implements SessionLedger.Member {
   private static final Logger log = LoggerFactory.getLogger(ObjectRuntime.class);
 
@@ -46,16 +54,16 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   private static final String DROP = "drop";
   private static final String CANCEL = "cancel"; // not kept: a repeat finds nothing to cancel
+  /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
+  public static final String RECEIVED = "$received";
 
   private final LiveObject live;
   private final SharedObject<?> object;
-  private final ObjectHost host;
+  private final ObjectEnvironment host;
 
   private final TurnQueue turns;
   private final ObjectSessions sessions;
-  private final TurnOutcome outcome;
-  private final Completion completion;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final ParkedCallers parked;
   private final CallChecks checks;
   private final ObjectState state;
@@ -66,18 +74,17 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private volatile boolean closed; // ended for good, as a broken object is not until it is dropped
 
   public ObjectRuntime(String name, long incarnation, ObjectType type, DictValue options, SharedObject<?> object,
-      ObjectHost host) {
+      ObjectEnvironment host) {
     this.live = new LiveObject(name, incarnation, type, options, object, host, this::breakOff);
     this.object = object;
     this.host = host;
     this.turns = new TurnQueue(live, this::run);
-    this.sessions = new ObjectSessions(live, this);
-    this.outcome = new TurnOutcome(live);
-    this.completion = new Completion(live, sessions, outcome);
-    this.turn = new RunningTurn(live, turns, sessions, outcome, completion, this::inTurn);
+    SessionNotes notes = new SessionNotes(host.journal().durable());
+    this.sessions = new ObjectSessions(live, notes, this);
+    this.turn = new Turn(live, turns, sessions, notes, this::inTurn);
     this.parked = turn.parked();
-    this.checks = new CallChecks(live, turn, sessions, outcome);
-    this.state = new ObjectState(live, sessions, outcome);
+    this.checks = new CallChecks(live, turn, sessions);
+    this.state = new ObjectState(live, sessions, turn);
     this.expiry = new Expiry(live, turn, this::expire);
     this.tracksUse = Names.isAnonymous(name);
     object.attach(turn);
@@ -91,15 +98,23 @@ public final class ObjectRuntime implements SessionLedger.Member {
    */
   public void begin() {
     inTurn(() -> {
+      if (tracksUse) { // it may have waited in a copy of the log
+        touch();
+      }
       expiry.begin();
       object.begins();
-      sessions.enlistAll().forEach(this::endSession);
+      sessions.enlistAll().forEach(ended -> endSession(ended, 0));
     });
+  }
+
+  /** From now on its items and bytes count for these quotas. */
+  void countFor(List<QuotaAccount> accounts) {
+    inTurn(() -> live.countAs(accounts.isEmpty() ? null : new Footprint(live, turn, accounts)));
   }
 
   /** No answer leaves before the record of the object's creation is kept. */
   public void after(Future<Void> made) {
-    outcome.after(made);
+    turn.after(made);
   }
 
   // ---------------------------------------------------------------- turns
@@ -110,9 +125,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       turns.begin();
       run(call);
       turns.drain();
-    } else if (turns.pending() != null && call.operation().equals(DROP)) {
+    } else if (turns.pending() != null && call.operation().equals(DROP) && !isInBatch()) {
       decide(call); // it does not wait for an operation that may never finish: that one fails with Unknown
-      outcome.close();
+      turn.close();
     } else if (turns.size() >= host.limits().getQueuedCalls()) {
       call.fail(new Unavailable("'" + live.name + "' has " + turns.size()
           + " queued calls, the limit; try again later"));
@@ -126,12 +141,13 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (call.isAnswered()) {
       return;
     }
+    call.enters(CallSpan.CallPhase.OBJECT);
     try {
       if (!live.hasEnded()) {
         if (expiry.isOver()) {
           expire();
           HoldfastException gone = live.whyEnded();
-          outcome.lastKept().onComplete(kept -> call.fail(gone));
+          turn.lastKept().onComplete(kept -> call.fail(gone));
           return;
         }
         object.catchUp();
@@ -163,7 +179,6 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Without this, an error outside an operation would stop the object for ever, and nobody would hear of it. */
   private void breakBecauseOf(Throwable bug) {
-    turn.current(null);
     live.breakBecause("a turn of", bug);
   }
 
@@ -176,7 +191,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
         host.inUse(this, true);
       }
     }
-    outcome.close();
+    turn.close();
   }
 
   // ---------------------------------------------------------------- from a call to its operation
@@ -187,9 +202,14 @@ public final class ObjectRuntime implements SessionLedger.Member {
     try {
       admit(call);
       operation = operationOf(call);
-      if (operation.name().equals(DROP)) {
+      if (operation == null) {
+        sessions.received(call.caller().session(), IntStream.range(0, call.arguments().size())
+            .mapToObj(i -> ((IntValue) call.arguments().value(i)).value()).toList());
+        turn.finish(call, Value.none(), null);
+        return;
+      } else if (operation.name().equals(DROP)) {
         checks.requireToken(call.guard());
-        checks.requireJournal(call);
+        checks.requireJournal(call, operation.shrinks());
         drop(call);
         return;
       }
@@ -201,52 +221,40 @@ public final class ObjectRuntime implements SessionLedger.Member {
       }
       checks.passGuard(call, operation);
     } catch (RuntimeException | Error refused) {
-      completion.finish(call, null, Failures.of(refused));
+      turn.finish(call, null, Failures.of(refused));
       return;
     }
-    turn.begin(call);
-    if (operation.answersWithData()) {
-      completion.begin(call);
+    if (call instanceof JoinCall batch) {
+      join(batch);
+      return;
     }
-    operate(call, operation);
-    completion.end();
-    turn.current(null);
+    Future<?> later = turn.run(call, operation,
+        isCommon(operation) ? new CommonOperations(live, turn, state, sessions, expiry) : null);
+    if (later != null && turn.hasParked()) {
+      completeWhenServed(call, operation, later);
+    } else if (later != null) {
+      await(call, operation, later);
+    }
   }
 
+  /** Null for {@link #RECEIVED}. */
   private OperationModel operationOf(Call call) {
+    if (call instanceof JoinCall) {
+      return JoinCall.MODEL;
+    }
     OperationModel own = live.type.model().find(call.operation());
     if (own != null) {
       expiry.used();
       return own;
     }
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
-    return common != null ? common : live.type.model().operation(call.operation()); // which throws
+    return common != null || call.operation().equals(RECEIVED) ? common
+        : live.type.model().operation(call.operation()); // which throws
   }
 
-  private void operate(Call call, OperationModel operation) {
-    Object answer;
-    try {
-      answer = isOfType(operation) ? object.run(operation, call.arguments())
-          : operation.run(new CommonOperations(live, turn, state, sessions, completion, outcome, expiry),
-              call.arguments());
-    } catch (Throwable failure) {
-      completion.end();
-      HoldfastException refused = failure instanceof BadArguments ? null : afterRunning(operation);
-      completion.finish(call, null, refused == null ? Failures.of(failure) : refused);
-      return;
-    }
-    if (!(answer instanceof Future<?> future) || future.isComplete()) {
-      complete(call, operation, answer);
-    } else if (turn.hasParked()) {
-      completeWhenServed(call, operation, future);
-    } else {
-      await(call, operation, future);
-    }
-  }
-
-  /** Whether only objects of this type have the operation. */
-  private static boolean isOfType(OperationModel operation) {
-    return operation.method() == null || operation.method().getDeclaringClass() != ObjectOperations.class;
+  /** Whether objects of every type have the operation. */
+  private static boolean isCommon(OperationModel operation) {
+    return operation.method() != null && operation.method().getDeclaringClass() == ObjectOperations.class;
   }
 
   /** @throws HoldfastException when the call must not run */
@@ -260,30 +268,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
     checks.requireCurrent(call);
   }
 
-  // ---------------------------------------------------------------- from what an operation returns to its answer
-
-  /** @param answer the operation's result, or a completed Future */
-  private void complete(Call call, OperationModel operation, Object answer) {
-    HoldfastException refused = afterRunning(operation);
-    if (refused == null) {
-      completion.complete(call, operation, answer);
-    } else {
-      completion.finish(call, null, refused);
-    }
-  }
-
-  /** @return why the call fails in any case; else null */
-  private HoldfastException afterRunning(OperationModel operation) {
-    return isOfType(operation) ? object.ran(operation) : null;
-  }
+  // ---------------------------------------------------------------- operations that are not finished at once
 
   /** The call is answered when it is served; the Future completes in the turn that does. */
   private void completeWhenServed(Call call, OperationModel operation, Future<?> parkedCall) {
     parkedCall.onComplete(done -> {
       if (turns.isTurning() || live.hasEnded()) {
-        completion.complete(call, operation, done);
+        turn.complete(call, operation, done);
       } else { // the class went on to something of its own after the wait
-        host.run(() -> turns.run(() -> completeLate(call, () -> completion.complete(call, operation, done))));
+        host.run(() -> turns.run(() -> completeLate(call, () -> turn.complete(call, operation, done))));
       }
     });
   }
@@ -308,16 +301,48 @@ public final class ObjectRuntime implements SessionLedger.Member {
       }
       turns.release();
       turns.begin();
-      completeLate(call, () -> {
-        turn.current(call);
-        complete(call, operation, future);
-        turn.current(null);
-      });
+      completeLate(call, () -> turn.inNameOf(call, () -> turn.ran(call, operation, future)));
       if (live.hasEnded()) {
         call.fail(live.whyEnded());
       }
       turns.drain();
     }));
+  }
+
+  /** Holds the object back for a batch over several objects. */
+  private void join(JoinCall call) {
+    turns.hold(call);
+    BatchMember member = new BatchMember(live, turn, call, end -> {
+      turns.release();
+      turns.begin();
+      completeLate(call, end);
+      if (live.hasEnded()) {
+        call.fail(live.whyEnded());
+      }
+      turns.drainLater(); // the other objects are let go first
+    });
+    host.run(() -> call.joined(member)); // this turn is over then
+  }
+
+  /** Whether a batch over several objects is running, which may have changed this one in part. */
+  private boolean isInBatch() {
+    return turns.pending() instanceof JoinCall;
+  }
+
+  /** Asks for something that nobody may see in the middle of a batch. */
+  <T> Future<T> ask(Supplier<T> question) {
+    if (!isInBatch()) {
+      return Future.succeededFuture(question.get());
+    }
+    Promise<T> answer = Promise.promise();
+    turns.run(() -> {
+      try {
+        answer.complete(question.get());
+      } catch (RuntimeException | Error e) {
+        answer.fail(e);
+      }
+    });
+    return answer.future();
   }
 
   private void failRunning(Call call) {
@@ -327,21 +352,41 @@ public final class ObjectRuntime implements SessionLedger.Member {
   // ---------------------------------------------------------------- sessions
 
   @Override
-  public void sessionEnded(String session) {
-    host.run(() -> inTurn(() -> endSession(session)));
+  public void sessionEnded(String session, long floor) {
+    host.run(() -> inTurn(() -> endSession(session, floor)));
   }
 
-  private void endSession(String session) {
+  private void endSession(String session, long floor) {
     ObjectSession known = sessions.forget(session);
     if (known != null) {
       parked.sessionEnded(known);
-      object.sessionEnded(session);
+      known.sweep(floor);
+      object.sessionEnded(session); // what it leased goes back for that reason, whether it was received or not
+      sessions.putBackUnread(session, known);
     }
   }
 
   @Override
+  public void presenceChanged(String session) {
+    host.run(() -> inTurn(() -> {
+      ObjectSession known = sessions.find(session);
+      if (known != null) {
+        parked.presenceChanged(known, host.sessions().isAway(session));
+      }
+    }));
+  }
+
+  @Override
   public void answersRead(String session, long floor) {
-    host.run(() -> sessions.answersRead(session, floor));
+    host.run(() -> inTurn(() -> sessions.answersRead(session, floor)));
+  }
+
+  @Override
+  public Future<Boolean> settle(String session, String operation, List<Value> calls) {
+    PromisedCall call = new PromisedCall(CallTarget.of(live.name), operation, Arguments.positional(calls),
+        new Caller(session, "", Call.NOT_REPEATED, 0));
+    host.run(() -> call(call));
+    return call.answer().map(Value::truth);
   }
 
   /** Somebody has ended the session of a client by hand: releases also what outlives it. */
@@ -366,7 +411,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   // ---------------------------------------------------------------- what it is
 
-  ObjectHost host() {
+  ObjectEnvironment host() {
     return host;
   }
 
@@ -393,12 +438,12 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** The number of its last fact. */
   public long factNumber() {
-    return outcome.factNumber();
+    return turn.factNumber();
   }
 
   /** Completes when all that has been decided so far is kept, its end included. On the object's context. */
   public Future<Void> lastKept() {
-    return outcome.lastKept();
+    return turn.lastKept();
   }
 
   /** Its state as the journal knows it. */
@@ -417,7 +462,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   /** Applies a turn that was kept before; the object has not begun to serve. Never throws: it is broken then. */
-  public void replay(Turn kept) {
+  public void replay(StoredRecord.Turn kept) {
     state.replay(kept);
   }
 
@@ -470,7 +515,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       turns.release();
     }
     parked.failAll(reason);
-    outcome.breakOff(reason);
+    turn.breakOff(reason);
     turns.end();
     expiry.stop();
     sessions.delistAll();
@@ -485,8 +530,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (caller != null) {
       host.sessions().dropped(caller.session(), caller.callId());
     }
-    outcome.after(host.journal().append(new Dropped(live.name, live.incarnation, caller), host.replyContext()));
-    Future<Void> kept = outcome.lastKept(); // what was answered before was appended before
+    keepEnd(caller);
+    Future<Void> kept = turn.lastKept(); // what was answered before was appended before
     Future<Void> nameFree = host.drop();
     end(new ObjectGone("the object '" + live.name + "' was dropped; ask for the name again to get a new one"));
     (kept.succeeded() ? nameFree : kept.compose(done -> nameFree)).onComplete(done -> {
@@ -498,6 +543,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     });
   }
 
+  /** @param caller the call that drops the object; null if there is none, or it is never repeated */
+  private void keepEnd(CallNumber caller) {
+    turn.after(host.journal().append(new Dropped(live.name, live.incarnation, caller), host.replyContext()));
+  }
+
   /** Counts as a call where idle objects are dropped. */
   void touch() {
     lastCallMs = host.clock().nowMs();
@@ -505,6 +555,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   void dropIfIdle(long sinceMs) {
     if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs) {
+      keepEnd(null);
       host.drop();
       end(new ObjectGone("the anonymous object '" + live.name + "' was dropped because nobody had called it for a long "
           + "time"));
@@ -520,7 +571,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     Promise<Void> kept = Promise.promise();
     turns.run(() -> {
       runTurn(() -> expiry.commit(wished));
-      outcome.lastKept().onComplete(kept);
+      turn.lastKept().onComplete(kept);
     });
     return kept.future();
   }
@@ -537,19 +588,22 @@ public final class ObjectRuntime implements SessionLedger.Member {
         expire();
       }
     });
-    return closed ? outcome.lastKept().transform(kept -> Future.succeededFuture(false)) : Future.succeededFuture(true);
+    return closed ? turn.lastKept().transform(kept -> Future.succeededFuture(false)) : Future.succeededFuture(true);
   }
 
   /** The end is a fact, the last one, and nobody hears of it before it is kept. */
   private void expire() {
     turn.commitCommon(new Expired());
-    outcome.close();
+    turn.close();
     leave("has expired");
   }
 
-  /** Ends the object, which frees its name. It lives in memory only. @param why as in "the object … was lost" */
+  /** Ends the object, which frees its name. @param why as in "the object … was lost" */
   void dropBecause(String why) {
-    inTurn(() -> leave(why));
+    inTurn(() -> {
+      keepEnd(null);
+      leave(why);
+    });
   }
 
   private void leave(String why) {

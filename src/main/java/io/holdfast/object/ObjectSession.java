@@ -5,7 +5,9 @@ import io.holdfast.journal.JournalRecord.Progress;
 import io.holdfast.model.Call;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -19,19 +21,51 @@ import java.util.stream.LongStream;
  * <p>An acknowledgement is never undone by a late message: it covers what all calls of the session have said together.
  */
 final class ObjectSession {
-  /**
-   * One kept answer.
-   *
-   * @param failure null when the call succeeded
-   * @param removed how to put back what the call removed; null for nothing, and after a restart of the host
-   */
-  record KeptAnswer(long callId, Value result, HoldfastException failure, List<BooleanSupplier> removed) {
+  /** One kept answer. */
+  static final class KeptAnswer {
+    final long callId;
+    final Value result;
+    final HoldfastException failure; // null when the call succeeded
+    private List<BooleanSupplier> removed; // how to put back what the call removed, in its order; null for nothing
+    private boolean toConfirm; // the session confirms the answer; until then, what was removed may go back
+
+    private KeptAnswer(long callId, Value result, HoldfastException failure, List<BooleanSupplier> removed,
+        boolean toConfirm) {
+      this.callId = callId;
+      this.result = result;
+      this.failure = failure;
+      this.removed = removed;
+      this.toConfirm = toConfirm;
+    }
+
+    boolean isToConfirm() {
+      return toConfirm;
+    }
+
+    List<BooleanSupplier> removed() {
+      return removed == null ? List.of() : removed;
+    }
+
+    /**
+     * Puts back what the call removed, the latest first. The first thing that has no place ends this.
+     *
+     * @return whether the object has everything again
+     */
+    boolean putBack() {
+      List<BooleanSupplier> latestFirst = new ArrayList<>(removed());
+      Collections.reverse(latestFirst);
+      removed = null; // only once
+      toConfirm = false;
+      return !latestFirst.isEmpty() && latestFirst.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
   }
 
   private final ArrayDeque<KeptAnswer> answers = new ArrayDeque<>(2);
+  private boolean hasNews; // the session has confirmed answers, and the journal does not know it yet
   private long highestSeen;
   private long floor;
   private long[] open; // numbers below the floor without an answer, ascending; null for none
+  private boolean isAway; // has no connection, as far as the object has heard
   private Waiter<?> latestParked; // from which the others are chained; null for none
 
   long floor() {
@@ -50,12 +84,42 @@ final class ObjectSession {
     answers.forEach(action);
   }
 
-  /** Takes over an answer that was kept before. */
-  void restore(long callId, Value result, HoldfastException failure) {
+  /** Takes over an answer that was kept before. @param removed what its session has not confirmed; null for nothing */
+  void restore(long callId, Value result, HoldfastException failure, List<BooleanSupplier> removed) {
     isNew(callId);
     if (!isRead(callId) && find(callId) == null) {
-      answers.add(new KeptAnswer(callId, result, failure, null));
+      answers.add(new KeptAnswer(callId, result, failure, removed, removed != null));
     }
+  }
+
+  /** The session has received the answer. @return whether that is news */
+  boolean received(long callId) {
+    KeptAnswer answer = find(callId);
+    boolean isNews = answer != null && answer.toConfirm;
+    if (isNews) {
+      answer.toConfirm = false;
+    }
+    return isNews;
+  }
+
+  /** Whether the session has confirmed answers since this was last asked, and the journal does not know it yet. */
+  boolean takeNews() {
+    boolean had = hasNews;
+    hasNews = false;
+    return had;
+  }
+
+  /** What has not been confirmed goes back, the latest first. @return the calls that had removed it */
+  List<Long> putBackUnread() {
+    List<Long> calls = new ArrayList<>(0);
+    for (Iterator<KeptAnswer> latest = answers.descendingIterator(); latest.hasNext();) {
+      KeptAnswer answer = latest.next();
+      if (answer.toConfirm) {
+        answer.putBack();
+        calls.add(answer.callId);
+      }
+    }
+    return calls;
   }
 
   int size() {
@@ -79,7 +143,7 @@ final class ObjectSession {
     }
     floor = Math.max(floor, newFloor);
     while (!answers.isEmpty() && isRead(answers.peek().callId)) {
-      answers.poll();
+      hasNews |= answers.poll().toConfirm;
     }
   }
 
@@ -101,7 +165,11 @@ final class ObjectSession {
 
   /** As above, without a new floor. */
   void sweep() {
-    answers.removeIf(answer -> isRead(answer.callId));
+    answers.removeIf(answer -> {
+      boolean isRead = isRead(answer.callId);
+      hasNews |= isRead && answer.toConfirm;
+      return isRead;
+    });
   }
 
   /** Notes a call; true when it cannot be a repeat because no call so late has been seen. */
@@ -123,11 +191,22 @@ final class ObjectSession {
     return null;
   }
 
-  void keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed) {
-    answers.add(new KeptAnswer(call.caller().callId(), result, failure, removed));
+  /** The journal keeps the answer, and with it what the session has confirmed so far. */
+  void keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed, boolean toConfirm) {
+    hasNews = false;
+    isNew(call.caller().callId()); // a read has not been noted
+    answers.add(new KeptAnswer(call.caller().callId(), result, failure, removed, toConfirm));
   }
 
   // ---------------------------------------------------------------- parked callers
+
+  boolean isAway() {
+    return isAway;
+  }
+
+  void isAway(boolean now) {
+    isAway = now;
+  }
 
   void park(Waiter<?> waiter) {
     waiter.previousOfSession = latestParked;

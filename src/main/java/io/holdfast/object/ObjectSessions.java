@@ -7,15 +7,16 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.JournalRecord.Answer;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.JournalRecord.Progress;
+import io.holdfast.journal.JournalRecord.Removed;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -24,12 +25,14 @@ import java.util.function.BooleanSupplier;
  */
 final class ObjectSessions {
   private final LiveObject live;
+  private final SessionNotes notes;
   private final SessionLedger.Member member;
   private Map<String, ObjectSession> sessions; // null while there are none
 
   /** @param member is told when a session ends, or has read its answers */
-  ObjectSessions(LiveObject live, SessionLedger.Member member) {
+  ObjectSessions(LiveObject live, SessionNotes notes, SessionLedger.Member member) {
     this.live = live;
+    this.notes = notes;
     this.member = member;
   }
 
@@ -58,7 +61,9 @@ final class ObjectSessions {
     if (!live.host.sessions().enlist(session, member)) {
       throw new Denied("this call's session is unknown or has ended; open a new one");
     }
-    return findOrAdd(session);
+    ObjectSession added = findOrAdd(session);
+    added.isAway(live.host.sessions().isAway(session)); // it may have gone before it could be told
+    return added;
   }
 
   /**
@@ -100,41 +105,62 @@ final class ObjectSessions {
    * Keeps the answer when the call may be repeated and must not run again then.
    *
    * @param removed how to put back what the call removed; null for nothing
+   * @param toConfirm whether that goes back if the session ends before it has confirmed the answer
    * @return whether it does
    */
-  boolean keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed) {
+  boolean keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed, boolean toConfirm) {
     if (call.madeFacts() && call.caller().repeatable()) {
       ObjectSession session = find(call.caller().session());
       if (session != null && !session.isRead(call.caller().callId())) {
-        session.keep(call, result, failure, removed);
+        session.keep(call, result, failure, removed, toConfirm);
         return true;
       }
     }
     return false;
   }
 
-  /**
-   * Puts back what a call removed, if its answer is still kept. What it removed in one turn has its place again or has
-   * not, so the first thing that has none ends this.
-   *
-   * @return whether the object has everything again
-   */
+  /** Puts back what a call removed, if its answer is still kept. @return whether the object has everything again */
   boolean putBack(String session, long callId) {
     ObjectSession known = find(session);
     ObjectSession.KeptAnswer answer = known == null ? null : known.find(callId);
-    if (answer == null || answer.removed() == null || answer.removed().isEmpty()) {
+    if (answer == null) {
       return false;
     }
-    List<BooleanSupplier> latestFirst = new ArrayList<>(answer.removed());
-    Collections.reverse(latestFirst);
-    answer.removed().clear(); // only once
-    return latestFirst.stream().allMatch(BooleanSupplier::getAsBoolean);
+    boolean toConfirm = answer.isToConfirm();
+    boolean isBack = answer.putBack();
+    if (toConfirm) { // else a restart would put it back again
+      notes.received(known.progress(session), List.of(callId));
+    }
+    return isBack;
   }
 
   void answersRead(String session, long floor) {
     ObjectSession known = find(session);
     if (known != null) {
       known.sweep(floor);
+      received(session, known, List.of());
+    }
+  }
+
+  /** The session has ended: what it has not received goes back. */
+  void putBackUnread(String session, ObjectSession ended) {
+    List<Long> calls = ended.putBackUnread();
+    if (!calls.isEmpty()) { // after a restart, too, it goes back only once
+      notes.received(ended.progress(session), calls);
+    }
+  }
+
+  /** The session has received the answers of these calls. */
+  void received(String session, List<Long> calls) {
+    ObjectSession known = find(session);
+    if (known != null) {
+      received(session, known, calls.stream().filter(known::received).toList());
+    }
+  }
+
+  private void received(String session, ObjectSession known, List<Long> news) {
+    if (known.takeNews() || !news.isEmpty()) {
+      notes.received(known.progress(session), news);
     }
   }
 
@@ -165,19 +191,27 @@ final class ObjectSessions {
       sessions.forEach((session, known) -> {
         progress.add(known.progress(session));
         latest.add(known.highestSeen());
-        known.forEach(answer -> answers.add(new Answer(session, answer.callId(), answer.result(), answer.failure())));
+        known.forEach(answer -> answers.add(new Answer(session, answer.callId, answer.result, answer.failure,
+            answer.isToConfirm() ? removed(answer.removed()) : null)));
       });
     }
     return new Captured(new Made(live.name, live.incarnation, live.type.name(), live.options), factNumber, progress,
         latest, answers, facts, live.type.facts());
   }
 
+  /** What the type cannot express is lost with the host. */
+  Removed removed(List<BooleanSupplier> ways) {
+    return new Removed(0, 0, ways.stream().filter(SharedObject.Removal.class::isInstance)
+        .map(way -> live.type.facts().encode(((SharedObject.Removal<?>) way).removed())).toList());
+  }
+
   /**
    * Takes over what was kept; the object has not begun to serve.
    *
    * @param latest the highest call number seen of each session; null where the answers tell
+   * @param ways how to put back what the facts of the turn have removed, each null for nothing
    */
-  void replay(List<Progress> progress, List<Long> latest, List<Answer> answers) {
+  void replay(List<Progress> progress, List<Long> latest, List<Answer> answers, List<BooleanSupplier> ways) {
     for (int i = 0; i < progress.size(); i++) {
       Progress one = progress.get(i);
       ObjectSession session = findOrAdd(one.session());
@@ -187,13 +221,39 @@ final class ObjectSessions {
       }
     }
     for (Answer answer : answers) {
-      find(answer.session()).restore(answer.callId(), answer.result(), answer.failure());
+      ObjectSession session = find(answer.session());
+      if (answer.isReceived()) {
+        session.received(answer.callId());
+      } else {
+        session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));
+      }
     }
+  }
+
+  private List<BooleanSupplier> ways(Removed removed, List<BooleanSupplier> ofTurn) {
+    if (removed == null) {
+      return null;
+    }
+    List<BooleanSupplier> ways = new ArrayList<>();
+    removed.facts().forEach(fact -> ways.add(live.object.removed(live.type.facts().decode(fact))));
+    ofTurn.subList(Math.min(removed.from(), ofTurn.size()), Math.min(removed.from() + removed.count(), ofTurn.size()))
+        .stream().filter(Objects::nonNull).forEach(ways::add);
+    return ways;
   }
 
   /** The object begins to serve. @return the sessions that have ended meanwhile */
   List<String> enlistAll() {
-    return sessions == null ? List.of()
-        : sessions.keySet().stream().filter(session -> !live.host.sessions().enlist(session, member)).toList();
+    if (sessions == null) {
+      return List.of();
+    }
+    List<String> ended = new ArrayList<>();
+    sessions.forEach((session, known) -> {
+      if (live.host.sessions().enlist(session, member)) {
+        known.isAway(live.host.sessions().isAway(session));
+      } else {
+        ended.add(session);
+      }
+    });
+    return ended;
   }
 }

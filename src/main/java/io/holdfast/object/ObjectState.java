@@ -2,14 +2,16 @@ package io.holdfast.object;
 
 import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.StoredRecord.Kept;
-import io.holdfast.journal.StoredRecord.Turn;
 import io.holdfast.value.References;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,19 +26,19 @@ final class ObjectState {
 
   private final LiveObject live;
   private final ObjectSessions sessions;
-  private final TurnOutcome outcome;
+  private final Turn turn;
   private Set<String> references; // as of the fact referencesAt; null until they are asked for
   private long referencesAt;
 
-  ObjectState(LiveObject live, ObjectSessions sessions, TurnOutcome outcome) {
+  ObjectState(LiveObject live, ObjectSessions sessions, Turn turn) {
     this.live = live;
     this.sessions = sessions;
-    this.outcome = outcome;
+    this.turn = turn;
   }
 
   /** The number of the object's last fact. */
   long factNumber() {
-    return outcome.factNumber();
+    return turn.factNumber();
   }
 
   /** Facts that, applied in order to a new object with the same options, give the present state. */
@@ -46,17 +48,18 @@ final class ObjectState {
 
   /** The object between two turns. */
   Captured capture() {
-    return sessions.capture(outcome.factNumber(), snapshot().toArray());
+    Captured now = sessions.capture(turn.factNumber(), snapshot().toArray());
+    return turn.passed() == null ? now : turn.passed().asKept(now);
   }
 
   /** The names of the objects that it refers to. Takes time in proportion to its size when it has changed. */
   Set<String> references() {
-    if (references == null || referencesAt != outcome.factNumber()) {
+    if (references == null || referencesAt != turn.factNumber()) {
       Set<String> names = new HashSet<>();
       snapshot().forEach(fact -> References.in(live.type.facts().toValue(fact).parts(),
           found -> names.add(found.name())));
       references = Set.copyOf(names);
-      referencesAt = outcome.factNumber();
+      referencesAt = turn.factNumber();
     }
     return references;
   }
@@ -71,40 +74,47 @@ final class ObjectState {
 
   /** Takes over what a snapshot says besides facts. */
   void replay(Kept kept) {
-    outcome.replayed(kept.factNumber());
-    sessions.replay(kept.sessions(), kept.latest(), kept.answers());
+    turn.replayed(kept.factNumber());
+    sessions.replay(kept.sessions(), kept.latest(), kept.answers(), List.of());
   }
 
   /** Applies facts of a snapshot. */
   void replay(List<byte[]> facts) {
     for (byte[] fact : facts) {
-      replayEncoded(fact);
+      replayEncoded(fact, null);
     }
   }
 
   /** Applies the facts of a turn, except those that a snapshot has brought already. */
-  void replay(Turn turn) {
-    long number = turn.firstNumber();
-    long next = outcome.factNumber() + 1;
-    if (number > next && !live.hasEnded()) {
+  void replay(StoredRecord.Turn kept) {
+    long number = kept.firstNumber();
+    long next = turn.factNumber() + 1;
+    if (number > next && !live.hasEnded() && !live.object.passesCallsOn()) {
       live.end(LiveObject.broken("the journal of '" + live.name + "' lacks fact " + next
           + ": it continues with fact " + number));
     }
-    for (byte[] fact : turn.facts()) {
-      if (number++ > outcome.factNumber()) {
-        replayEncoded(fact);
-        outcome.replayed(number - 1);
+    List<BooleanSupplier> ways = kept.answers().stream().anyMatch(answer -> answer.removed() != null)
+        ? new ArrayList<>() : null;
+    for (byte[] fact : kept.facts()) {
+      if (number++ > turn.factNumber()) {
+        replayEncoded(fact, ways);
+        turn.replayed(number - 1);
       }
     }
-    sessions.replay(turn.sessions(), null, turn.answers());
+    sessions.replay(kept.sessions(), null, kept.answers(), ways == null ? List.of() : ways);
   }
 
-  private void replayEncoded(byte[] fact) {
+  /** @param ways takes how to put back what the fact removes; null if nobody wants to know */
+  private void replayEncoded(byte[] fact, List<BooleanSupplier> ways) {
     if (live.hasEnded()) {
       return;
     }
     try {
-      replay(live.type.facts().decode(fact));
+      Object decoded = live.type.facts().decode(fact);
+      if (ways != null) {
+        ways.add(decoded instanceof CommonFact ? null : live.object.putBackOf(decoded));
+      }
+      replay(decoded);
     } catch (RuntimeException | Error e) {
       log.error("{} '{}' cannot be brought back", live.type.name(), live.name, e);
       live.end(LiveObject.broken("a fact of '" + live.name + "' in the journal cannot be applied: " + e));

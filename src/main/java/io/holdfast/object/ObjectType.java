@@ -14,6 +14,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A type that a host can make objects of. Immutable. */
 public final class ObjectType {
@@ -21,15 +22,20 @@ public final class ObjectType {
   private final Options options;
   private final FactCodec facts;
   private final StateModel state; // null unless it is a plain class with a state form
-  private final boolean lasts;
+  private final Lifetime lifetime;
 
-  private ObjectType(TypeModel model, Options options, FactCodec facts, StateModel state, boolean lasts) {
+  /** What the objects of a type can outlive. */
+  private enum Lifetime {
+    MEMORY, CHANGE_OF_OWNER, RESTART
+  }
+
+  private ObjectType(TypeModel model, Options options, FactCodec facts, StateModel state, Lifetime lifetime) {
     requireNoneOfEveryObject(model);
     this.model = model;
     this.options = options;
     this.facts = facts;
     this.state = state;
-    this.lasts = lasts;
+    this.lifetime = lifetime;
   }
 
   /**
@@ -40,19 +46,38 @@ public final class ObjectType {
    * @throws IllegalArgumentException when the class or its interface breaks a rule; the message says what to change
    */
   public static ObjectType of(Class<? extends SharedObject<?>> implementation) {
-    return of(implementation, true);
+    return of(implementation, Lifetime.RESTART);
+  }
+
+  /**
+   * As {@link #of}, for a program that makes the first object itself. Clients can call it by position, so its type may
+   * lack the names of parameters: Java keeps none when it runs a source file.
+   */
+  public static ObjectType ofDeployed(Class<? extends SharedObject<?>> implementation) {
+    TypeModel model = TypeModel.of(declarationOf(implementation));
+    return new ObjectType(model, Options.of(model.name(), implementation), new FactCodec(factsOf(implementation)), null,
+        Lifetime.RESTART);
   }
 
   /** As {@link #of}, for a type whose objects live in memory only: nothing of their state could outlive the host. */
   public static ObjectType inMemory(Class<? extends SharedObject<?>> implementation) {
-    return of(implementation, false);
+    return of(implementation, Lifetime.MEMORY);
   }
 
-  private static ObjectType of(Class<? extends SharedObject<?>> implementation, boolean lasts) {
+  /**
+   * As {@link #inMemory}, for a type whose state describes connected programs. They stay connected when the owner of a
+   * cluster is lost, so the log of a cluster keeps such objects.
+   */
+  @ApiStatus.Internal
+  public static ObjectType ofConnected(Class<? extends SharedObject<?>> implementation) {
+    return of(implementation, Lifetime.CHANGE_OF_OWNER);
+  }
+
+  private static ObjectType of(Class<? extends SharedObject<?>> implementation, Lifetime lifetime) {
     Class<?> declaration = declarationOf(implementation);
-    TypeModel model = TypeModel.of(declaration);
-    return new ObjectType(model, Options.of(model.name(), implementation), new FactCodec(factsOf(implementation)),
-        null, lasts);
+    TypeModel model = TypeModel.ofHosted(declaration);
+    return new ObjectType(model, Options.of(model.name(), implementation).named(),
+        new FactCodec(factsOf(implementation)), null, lifetime);
   }
 
   /**
@@ -65,7 +90,7 @@ public final class ObjectType {
    *     another rule; the message says what to change
    */
   public static ObjectType ofPlainClass(String name, Class<?> type, Set<String> exposed) {
-    return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed), Options.of(name, type), true);
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed), Options.of(name, type).named(), true);
   }
 
   /**
@@ -80,7 +105,8 @@ public final class ObjectType {
     StateModel state = StateModel.of(type);
     FactCodec facts = state == null ? new FactCodec(OpaqueInstance.OpaqueFact.class)
         : new FactCodec(DescribedInstance.StateFact.class, state);
-    return new ObjectType(model, options, facts, state, canBeMade && state != null);
+    return new ObjectType(model, options, facts, state,
+        canBeMade && state != null ? Lifetime.RESTART : Lifetime.MEMORY);
   }
 
   /**
@@ -90,9 +116,10 @@ public final class ObjectType {
    * @param operations see {@link OperationModel#passedOn}
    * @throws IllegalArgumentException when every object has an operation of that name
    */
+  @ApiStatus.Internal
   public static ObjectType ofStandIns(String name, String doc, List<OperationModel> operations) {
     return new ObjectType(new TypeModel(name, doc, StandIn.class, operations),
-        StandIn.options(name), new FactCodec(OpaqueInstance.OpaqueFact.class), null, false);
+        StandIn.options(name), new FactCodec(OpaqueInstance.OpaqueFact.class), null, Lifetime.MEMORY);
   }
 
   private static void requireNoneOfEveryObject(TypeModel model) {
@@ -132,7 +159,13 @@ public final class ObjectType {
 
   /** Returns true if a journal can keep objects of this type. */
   public boolean canLast() {
-    return lasts;
+    return lifetime == Lifetime.RESTART;
+  }
+
+  /** Returns true if the log of a cluster can have objects of this type. */
+  @ApiStatus.Internal
+  public boolean isReplicated() {
+    return lifetime != Lifetime.MEMORY;
   }
 
   /** Returns true if the type has an interface marked {@link SharedType}, and false for a plain class. */
@@ -146,16 +179,19 @@ public final class ObjectType {
   }
 
   /** The type's operations. */
+  @ApiStatus.Internal
   public TypeModel model() {
     return model;
   }
 
   /** The options that objects of the type are made with. */
+  @ApiStatus.Internal
   public List<ParameterModel> options() {
     return options.models();
   }
 
   /** Converts the type's facts to bytes and back. */
+  @ApiStatus.Internal
   public FactCodec facts() {
     return facts;
   }
@@ -173,7 +209,7 @@ public final class ObjectType {
   public SharedObject<?> create(DictValue completeOptions) {
     Object made;
     try {
-      made = options.create(completeOptions);
+      made = options.create(HostNotes.without(completeOptions));
     } catch (Throwable failure) {
       throw Failures.of(failure);
     }

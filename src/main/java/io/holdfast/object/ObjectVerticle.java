@@ -5,6 +5,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallSpan;
 import io.holdfast.model.Origin;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
@@ -22,17 +23,20 @@ import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One shared object as a deployed verticle: an event-loop context of its own, and a consumer at
  * {@code holdfast.object.<name>} of its JVM that takes the JSON calls of {@link BusCall}.
  */
-public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
+@ApiStatus.Internal
+public final class ObjectVerticle implements Deployable, ObjectEnvironment, Clock {
   /** Where the object of a name listens in the JVM it lives in. */
   public static final String ADDRESS_PREFIX = "holdfast.object.";
 
@@ -48,7 +52,7 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
   };
 
   private final ObjectRuntime runtime;
-  private final HostServices shared;
+  private final ObjectServices shared;
   private final boolean lasts;
   private volatile Journal journal;
   private final ReplyContext replyContext = new OnContext();
@@ -58,26 +62,30 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
   private final CloseFuture resources = new CloseFuture(); // what the object opened, such as a server
   private ContextInternal context;
   private MessageConsumer<JsonObject> consumer;
+  private List<QuotaAccount> accounts = List.of(); // guarded by this, as is hasBegun
+  private boolean hasBegun;
   private int turns; // on the context only
+  private ObjectClient client; // likewise; null for nearly all objects
 
   /**
    * What all objects of a host have in common.
    *
    * @param journal what keeps those that are to last; it also gives the tokens
    * @param forgetting what keeps the others
-   * @param shortOfMemory see {@link ObjectHost#shortOfMemory}
+   * @param shortOfMemory see {@link ObjectEnvironment#shortOfMemory}
    * @param meters what is told of the calls on objects of a type
    * @param inUse knows the objects that are held or waited for
-   * @param drop takes an object out of its host, see {@link ObjectHost#drop}
+   * @param drop takes an object out of its host, see {@link ObjectEnvironment#drop}
+   * @param clients makes an object a client of others, see {@link ObjectEnvironment#client}
    */
-  public record HostServices(Journal journal, Journal forgetting, SessionLedger sessions, ObjectLimits limits,
+  public record ObjectServices(Journal journal, Journal forgetting, SessionLedger sessions, ObjectLimits limits,
       BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse,
-      Function<ObjectVerticle, Future<Void>> drop) {
+      Function<ObjectVerticle, Future<Void>> drop, Function<ObjectVerticle, ? extends ObjectClient> clients) {
   }
 
   /** @param lasts whether the journal keeps it; else it ends with the process */
   public ObjectVerticle(String name, long incarnation, ObjectType type, DictValue options, SharedObject<?> object,
-      boolean lasts, HostServices shared) {
+      boolean lasts, ObjectServices shared) {
     this.shared = shared;
     this.lasts = lasts;
     this.journal = lasts ? shared.journal().current() : shared.forgetting();
@@ -105,15 +113,35 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
         .withCloseFuture(resources);
     context = (place == null ? builder : builder.withEventLoop(place)).build();
     if (context.inThread()) {
-      context.dispatch(there -> runtime.begin());
+      context.dispatch(there -> firstTurn());
       return Future.succeededFuture();
     }
     Promise<Void> begun = Promise.promise();
     context.runOnContext(there -> {
-      runtime.begin();
+      firstTurn();
       begun.complete();
     });
     return begun.future();
+  }
+
+  private void firstTurn() {
+    runtime.begin();
+    List<QuotaAccount> first;
+    synchronized (this) {
+      hasBegun = true;
+      first = accounts;
+    }
+    if (!first.isEmpty()) {
+      runtime.countFor(first);
+    }
+  }
+
+  /** From now on its items and bytes count for these quotas. Callable from any thread, also before it begins. */
+  public synchronized void countFor(List<QuotaAccount> quotas) {
+    if (hasBegun && !quotas.equals(accounts)) {
+      run(() -> runtime.countFor(quotas));
+    }
+    accounts = quotas;
   }
 
   @Override
@@ -171,6 +199,9 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
+    if (call.data().trace() != null && context.tracer() != null) {
+      call.tracedBy(new CallSpan(context, runtime.type().name(), call, System::nanoTime));
+    }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));
       return;
@@ -214,12 +245,12 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
 
   /** The names of the objects that its state refers to; none when it has ended. Callable from any thread. */
   public Future<Set<String>> references() {
-    return ask(() -> Future.succeededFuture(runtime.hasEnded() ? Set.of() : runtime.state().references()));
+    return ask(() -> runtime.ask(() -> runtime.hasEnded() ? Set.of() : runtime.state().references()));
   }
 
   /** The object as it is between two turns; fails when its state cannot be trusted. Callable from any thread. */
   public Future<Replica.Captured> capture() {
-    return ask(() -> Future.succeededFuture(runtime.capture()));
+    return ask(() -> runtime.ask(runtime::capture));
   }
 
   /** Counts as a call where idle objects are dropped. Callable from any thread. */
@@ -235,7 +266,7 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
   }
 
   /**
-   * Ends the object after the calls that it has, and frees its name. For objects that live in memory. On any thread.
+   * Ends the object after the calls that it has, and frees its name. On any thread.
    *
    * @param why as in "the object … was lost"
    */
@@ -262,7 +293,7 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
     return context.owner();
   }
 
-  // ---------------------------------------------------------------- ObjectHost
+  // ---------------------------------------------------------------- ObjectEnvironment
 
   @Override
   public Clock clock() {
@@ -350,6 +381,22 @@ public final class ObjectVerticle implements Deployable, ObjectHost, Clock {
     } else {
       shared.inUse().remove(context.nettyEventLoop(), object);
     }
+  }
+
+  @Override
+  public ObjectClient client() {
+    if (client == null) {
+      client = shared.clients().apply(this);
+    }
+    return client;
+  }
+
+  /** Runs the action when the object ends or leaves this host. */
+  public void whenLeaving(Runnable action) {
+    resources.add(left -> {
+      action.run();
+      left.succeed();
+    });
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>An object joins when a turn leaves it in use. It leaves only when {@link #look} finds it at rest, or when it ends:
  * a lock that is acquired and released again and again stays, and costs nothing here. Thread-safe.
  */
+@ApiStatus.Internal
 public final class ObjectsInUse {
   private static final Logger log = LoggerFactory.getLogger(ObjectsInUse.class);
   /** A look gives way to other tasks of the event loop after this time. */

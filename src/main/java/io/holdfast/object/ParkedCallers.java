@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Guard;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,22 +19,26 @@ import java.util.List;
  */
 final class ParkedCallers {
   private final LiveObject live;
-  private final RunningTurn turn;
+  private final Turn turn;
   private final ObjectSessions sessions;
-  private final Completion completion;
   private List<Waiter<?>> waiters = List.of(); // in no order
+  private int absent; // how many of them their lines have set aside
   private int guarded; // how many of them have a guard
   private WaitTimes times; // null until somebody's wait ends by itself
 
-  ParkedCallers(LiveObject live, RunningTurn turn, ObjectSessions sessions, Completion completion) {
+  ParkedCallers(LiveObject live, Turn turn, ObjectSessions sessions) {
     this.live = live;
     this.turn = turn;
     this.sessions = sessions;
-    this.completion = completion;
   }
 
   int count() {
     return waiters.size();
+  }
+
+  /** Those that can be served: their clients have a connection. */
+  int present() {
+    return waiters.size() - absent;
   }
 
   /** Those who wait for the object, and do not only watch it, in the order in which they came. */
@@ -50,8 +55,13 @@ final class ParkedCallers {
     return all;
   }
 
-  /** Notes a caller that joins its line. @throws HoldfastException when no more may wait, or its session has ended */
-  void park(Waiter<?> waiter, Wait wait) {
+  /**
+   * Notes a caller that joins its line.
+   *
+   * @param undoable whether what it will do can be undone, if it then cannot receive the result
+   * @throws HoldfastException when no more may wait, or its session has ended
+   */
+  void park(Waiter<?> waiter, Wait wait, boolean undoable) {
     int most = live.host.limits().getParkedCalls();
     if (count() >= most) {
       throw new TooLarge(most + " callers wait in '" + live.name
@@ -61,8 +71,12 @@ final class ParkedCallers {
     if (call.caller().session() != null) {
       waiter.session = sessions.enlist(call.caller().session());
       waiter.session.park(waiter);
+      if (waiter.session.isAway() && takesFromOthers(waiter)) {
+        waiter.isAside = true;
+        absent++;
+      }
     }
-    waiter.isCollecting = completion.isCollecting();
+    waiter.isUndoable = undoable;
     if (waiters.isEmpty()) {
       waiters = new ArrayList<>(2);
     }
@@ -72,8 +86,30 @@ final class ParkedCallers {
     if (call.guard() != null) {
       guarded++;
     }
-    call.onCancel(() -> live.host.run(() -> turn.run(() -> cancel(waiter))));
+    call.onCancel(() -> live.host.run(() -> turn.next(() -> cancel(waiter))));
     watchTime(waiter, wait);
+  }
+
+  private boolean takesFromOthers(Waiter<?> waiter) {
+    OperationModel operation = live.type.model().find(waiter.call().operation());
+    return !waiter.line().isForAll() && operation != null && !operation.reads();
+  }
+
+  /** The client of the session has lost its connection, or has one again. */
+  void presenceChanged(ObjectSession session, boolean isAway) {
+    if (session.isAway() == isAway) {
+      return;
+    }
+    session.isAway(isAway);
+    for (Waiter<?> waiter : session.parked()) {
+      if (!isAway && waiter.isAside) {
+        waiter.line().takeBack(waiter);
+        absent--;
+      } else if (isAway && takesFromOthers(waiter)) {
+        waiter.line().setAside(waiter);
+        absent++;
+      }
+    }
   }
 
   /** Notes when its wait ends: that time, or the call's deadline when that is earlier. */
@@ -92,7 +128,7 @@ final class ParkedCallers {
   }
 
   private void timeIsOver(Waiter<?> waiter) {
-    turn.run(() -> leave(waiter, waiter.endsAtDeadline
+    turn.next(() -> leave(waiter, waiter.endsAtDeadline
         ? new Timeout("the deadline of " + waiter.call() + " passed while it waited") : null));
   }
 
@@ -115,14 +151,11 @@ final class ParkedCallers {
   boolean serve(WaitLine line) {
     boolean moved = false;
     for (Waiter<?> head = line.head(); head != null && !live.hasEnded() && head.isReady(); head = line.head()) {
-      turn.current(head.call());
       remove(head);
-      if (head.isCollecting) { // the caller may turn out to be unable to receive what it waited for
-        completion.begin(head.call());
+      if (head.session != null && head.session.isAway() && line.purpose != WaitLine.Purpose.WATCH) {
+        head.call().markFacts(); // so that the answer is kept until the client asks again
       }
-      head.serve();
-      completion.end();
-      turn.current(null);
+      turn.resume(head);
       moved = true;
     }
     return moved;
@@ -133,11 +166,12 @@ final class ParkedCallers {
     if (waiter.hasLeft()) {
       return;
     }
-    turn.current(waiter.call());
     remove(waiter);
-    if (failure == null) {
-      waiter.waitIsOver();
-    } else {
+    turn.inNameOf(waiter.call(), () -> {
+      if (failure == null) {
+        waiter.waitIsOver();
+        return;
+      }
       try {
         if (!live.hasEnded()) {
           waiter.gone();
@@ -145,12 +179,14 @@ final class ParkedCallers {
       } finally {
         waiter.fail(failure);
       }
-    }
-    turn.current(null);
+    });
   }
 
   private void remove(Waiter<?> waiter) {
     live.host.meter().parked(waiter.call().operation(), -1);
+    if (waiter.isAside) {
+      absent--;
+    }
     if (times != null) {
       times.remove(waiter);
     }

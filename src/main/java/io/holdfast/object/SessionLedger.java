@@ -2,11 +2,16 @@ package io.holdfast.object;
 
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What an object needs to know about sessions. Called on the object's context, except for {@link #admit}. Never blocks.
  */
+@ApiStatus.Internal
 public interface SessionLedger {
 
   /** Runs {@code next} as soon as the call's session is known, or fails the call. Callable from any thread. */
@@ -21,6 +26,14 @@ public interface SessionLedger {
    * @return false when the session is unknown or has ended: then the call is refused
    */
   boolean enlist(String session, Member member);
+
+  /**
+   * Whether the session has no connection now, so that nobody would receive what is given to it. Callable from any
+   * thread.
+   */
+  default boolean isAway(String session) {
+    return false;
+  }
 
   /** A call of the session drops an object. Called before the journal is told. */
   default void dropped(String session, long callId) {
@@ -52,10 +65,29 @@ public interface SessionLedger {
 
   /** Something that holds or keeps things for sessions. Its methods may be called on any thread. */
   interface Member {
-    /** The session has ended: release all that it holds, end its parked calls, forget its answers. */
-    void sessionEnded(String session);
+    /**
+     * The session has ended: release all that it holds, end its parked calls, take back what it has not received, and
+     * forget its answers.
+     *
+     * @param floor the session has received all its answers below this number
+     */
+    void sessionEnded(String session, long floor);
+
+    /** The session has lost its connection, or has one again; {@link SessionLedger#isAway} says which. */
+    default void presenceChanged(String session) {
+      // for those who let callers wait
+    }
 
     /** The session has received all its answers below the floor: forget them. */
     void answersRead(String session, long floor);
+
+    /**
+     * Runs an operation about kept answers in the name of the session, such as {@link ObjectRuntime#RECEIVED}.
+     *
+     * @return whether it has answered true
+     */
+    default Future<Boolean> settle(String session, String operation, List<Value> calls) {
+      return Future.succeededFuture(false);
+    }
   }
 }

@@ -4,18 +4,24 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.Use;
 import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The state of one shared object. A type's class extends this and implements the type's interface.
@@ -30,7 +36,7 @@ import java.util.stream.Stream;
 public abstract class SharedObject<F> {
   private final List<WaitLine> lines = new ArrayList<>(2);
   private List<WaitLine> linesToLookAt = List.of(); // few objects have any
-  private RunningTurn turn;
+  private Turn turn;
   boolean tellsUse;
 
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
@@ -50,6 +56,11 @@ public abstract class SharedObject<F> {
 
   /** Adds details of the state to {@code describe}. They must be small and fast to compute. */
   protected void describe(BiConsumer<String, Value> details) {
+  }
+
+  /** How many items, entries or messages the object has, for quotas. Asked after each change: be fast. */
+  protected long itemCount() {
+    return 0;
   }
 
   /** Says that {@link #isInUse} has something to tell. To be called in the constructor. */
@@ -107,14 +118,63 @@ public abstract class SharedObject<F> {
   }
 
   /**
-   * How to put back what the fact is about to remove: for a client that got it and then found that it cannot use it.
-   * Asked for facts of operations that return data.
+   * What the fact is about to remove, for a client that gets it and then cannot use it, or dies before it has received
+   * it. Asked for facts of operations that return data.
+   *
+   * @return for {@link #takeBack}; the journal keeps it. Null when the fact removes nothing, or the type does not
+   *     support this
+   */
+  protected F removal(F fact) {
+    return null;
+  }
+
+  /**
+   * Commits, in a later turn, that the object has again what was removed.
+   *
+   * @param removal from {@link #removal}, perhaps before a restart
+   * @return false when there is no place for it any more
+   */
+  protected boolean takeBack(F removal) {
+    return false;
+  }
+
+  /**
+   * Another form of {@link #removal}, which a restart of the host forgets.
    *
    * @return runs in a later turn: commits that the object has it again and returns true, or returns false when there is
    *     no place for it any more. Null when the fact removes nothing, or the type does not support this
    */
   protected BooleanSupplier putBack(F fact) {
-    return null;
+    F removal = removal(fact);
+    return removal == null ? null : new Removal<>(this, removal);
+  }
+
+  /** Puts back what was removed. */
+  record Removal<F>(SharedObject<F> object, F removed) implements BooleanSupplier {
+    @Override
+    public boolean getAsBoolean() {
+      return object.takeBack(removed);
+    }
+  }
+
+  /**
+   * Whether other processes run the calls of this object. Then a journal keeps only the turns that {@link
+   * #changesState change its state}, and which calls {@link #mayRunElsewhere may have run}.
+   */
+  protected boolean passesCallsOn() {
+    return false;
+  }
+
+  /** For an object that passes its calls on: false for a fact that only tells watchers what happened. */
+  protected boolean changesState(F fact) {
+    return true;
+  }
+
+  /** The running call is passed on and must not run twice: the next owner answers its repeat with Unknown. */
+  protected final void mayRunElsewhere() {
+    if (turn.passed() != null) {
+      turn.passed().mayRun(turn.current());
+    }
   }
 
   /** The object was dropped or its host stops: give back resources outside Holdfast. */
@@ -161,6 +221,12 @@ public abstract class SharedObject<F> {
     return turn.caller();
   }
 
+  /** The W3C trace context of the running call, by the names of its headers; empty if it has none. */
+  protected final Map<String, String> traceHeaders() {
+    Call call = turn.current();
+    return call == null || call.data().trace() == null ? Map.of() : call.data().trace().headers();
+  }
+
   /** The caller as the owner of a lock or lease. @throws Denied when it has no session */
   protected final Holder requireHolder() {
     Caller caller = caller();
@@ -195,6 +261,36 @@ public abstract class SharedObject<F> {
     return turn.after(delayMs, action);
   }
 
+  /** As {@link Clock#wallMs}. */
+  protected final long wallMs() {
+    return turn.live().host.clock().wallMs();
+  }
+
+  /**
+   * Gives the object a session in which it can {@link #call} others.
+   *
+   * @param session the id of its session; empty for none yet. Put it into a fact, so that a restarted host resumes it
+   * @param connected gets the id in a turn of its own, or why there is none; see {@link ObjectClient#connect}
+   */
+  protected final void connect(String session, Consumer<AsyncResult<String>> connected) {
+    ObjectEnvironment host = turn.live().host;
+    host.client().connect(session).onComplete(done -> host.run(() -> turn.next(() -> connected.accept(done))));
+  }
+
+  /**
+   * Calls another object as soon as everything that was committed so far is kept. So a number that a fact has given to
+   * the call is never used again, and after a restart the call can be repeated under its number.
+   *
+   * @param answered gets the answer in a turn of its own
+   */
+  @ApiStatus.Internal
+  protected final void call(CallData call, Consumer<AsyncResult<Value>> answered) {
+    ObjectEnvironment host = turn.live().host;
+    PromisedCall made = new PromisedCall(call);
+    made.answer().onComplete(done -> host.run(() -> turn.next(() -> answered.accept(done))));
+    host.run(() -> turn.lastKept().onSuccess(kept -> host.client().call(made))); // this turn is over then
+  }
+
   /** Runs the operation; what it returns may be a Future. */
   Object run(OperationModel operation, Arguments arguments) throws Throwable {
     return operation.run(this, arguments);
@@ -219,11 +315,11 @@ public abstract class SharedObject<F> {
     return null;
   }
 
-  final void attach(RunningTurn to) {
+  final void attach(Turn to) {
     turn = to;
   }
 
-  final RunningTurn turn() {
+  final Turn turn() {
     return turn;
   }
 
@@ -254,6 +350,16 @@ public abstract class SharedObject<F> {
   @SuppressWarnings("unchecked") // as below
   final BooleanSupplier putBackOf(Object fact) {
     return putBack((F) fact);
+  }
+
+  @SuppressWarnings("unchecked") // as below
+  final BooleanSupplier removed(Object removal) {
+    return new Removal<>(this, (F) removal);
+  }
+
+  @SuppressWarnings("unchecked") // as below
+  final boolean changesStateBy(Object fact) {
+    return changesState((F) fact);
   }
 
   @SuppressWarnings("unchecked") // the codec and commit() admit this type's facts only

@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Default;
@@ -7,13 +8,16 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Options;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Stands in this host for an object that lives in another process: it has the name, takes the calls, and passes each on
  * when the one before is answered. It knows nothing of the other object's state.
  */
+@ApiStatus.Internal
 public final class StandIn extends OpaqueInstance {
   private final Elsewhere object;
 
@@ -26,7 +30,10 @@ public final class StandIn extends OpaqueInstance {
      */
     Future<Value> run(String method, Call call);
 
-    /** The stand-in has ended. */
+    /** The stand-in begins to serve under this name, also at each later owner of a cluster's objects. */
+    void begin(String name);
+
+    /** The stand-in has ended, and no other host goes on with it. */
     void forget();
   }
 
@@ -52,7 +59,30 @@ public final class StandIn extends OpaqueInstance {
 
   @Override
   Object run(OperationModel operation, Arguments arguments) {
-    return object.run(operation.name(), turn().current());
+    Call call = turn().current();
+    if (turn().passed() == null || operation.reads()) {
+      return object.run(operation.name(), call);
+    }
+    mayRunElsewhere();
+    Promise<Value> answer = Promise.promise();
+    turn().live().host.run(() -> turn().lastKept() // this turn is over then
+        .compose(kept -> object.run(operation.name(), call)).onComplete(answer));
+    return answer.future();
+  }
+
+  @Override
+  protected boolean passesCallsOn() {
+    return true;
+  }
+
+  @Override
+  protected boolean changesState(OpaqueFact fact) {
+    return false;
+  }
+
+  @Override
+  protected void begins() {
+    object.begin(turn().live().name);
   }
 
   @Override
@@ -62,6 +92,8 @@ public final class StandIn extends OpaqueInstance {
 
   @Override
   protected void closed() {
-    object.forget();
+    if (turn().passed() == null || turn().live().whyEnded() instanceof ObjectGone) {
+      object.forget();
+    }
   }
 }

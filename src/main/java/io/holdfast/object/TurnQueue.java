@@ -83,14 +83,22 @@ final class TurnQueue {
     int left = TURNS_IN_A_ROW;
     while (pending == null && queued != null && !queued.isEmpty()) {
       if (left-- == 0) {
-        resumes = true;
-        live.host.run(this::resume);
+        drainLater();
         break;
       }
       queued.poll().run();
     }
     if (queued != null && queued.isEmpty()) {
       queued = null;
+    }
+    turning = false;
+  }
+
+  /** Runs what is queued after the present task of the event loop. */
+  void drainLater() {
+    if (queued != null) {
+      resumes = true;
+      live.host.run(this::resume);
     }
     turning = false;
   }

@@ -10,6 +10,7 @@ import io.holdfast.overview.Who;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An object with those who held it and waited for it at one moment. It is taken on the object's context, where it costs
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param use null for most types
  * @param stillMs as in {@link InUse}
  */
+@ApiStatus.Internal
 public record UsedObject(String name, String type, long atMs, List<Holding> holdings, int held,
     List<Waiter<?>> waiters, Use use, long stillMs) {
 
@@ -36,7 +38,8 @@ public record UsedObject(String name, String type, long atMs, List<Holding> hold
     for (Holding one : holdings.subList(0, Math.min(most, holdings.size()))) {
       String session = one.holder().session();
       SessionLedger.Client client = sessions.client(session);
-      holders.add(new Who.Holds(ClientId.of(session), client.name(), one.holder().name(), one.kind(), one.shares(),
+      holders.add(new Who.Holds(ClientId.of(session),
+          session == null ? one.holder().name() : client.name(), one.holder().name(), one.kind(), one.shares(),
           atMs - one.sinceMs(), one.leaseLeftMs(), one.token() == 0 ? Optional.empty() : Optional.of(one.token()),
           client.silentMs()));
     }

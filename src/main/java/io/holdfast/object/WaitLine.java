@@ -13,6 +13,10 @@ import java.util.function.Supplier;
  * nobody starves. A caller leaves when its wait or its call's deadline is over, when it is cancelled, when its session
  * ends, and when the object is dropped. Lines are in memory and are not journaled.
  *
+ * <p>A caller whose client has no connection keeps its place, but the line goes on without it: nothing is given to a
+ * client that may be dead, and it holds nobody back. Calls that only read, and those of a line {@link #forAll}, take
+ * nothing away from others, so they are served in any case.
+ *
  * <p>An object with many lines, few of which change in one turn, opens them with {@link SharedObject#openOnLook}. Such
  * a line is checked only after a turn that called {@link #look}.
  */
@@ -35,11 +39,23 @@ public final class WaitLine {
   private int size;
   private WaitLine original; // of a line of a copy, in which nobody is parked: the line that this one stands for
   private boolean toLookAt;
+  private long lastNumber;
+  private boolean isForAll;
 
   WaitLine(Purpose purpose, SharedObject<?> object, BooleanSupplier open) {
     this.purpose = purpose;
     this.object = object;
     this.open = open;
+  }
+
+  /** Says that whoever is served takes nothing away from others: then clients without a connection are served, too. */
+  public WaitLine forAll() {
+    isForAll = true;
+    return this;
+  }
+
+  boolean isForAll() {
+    return isForAll;
   }
 
   /**
@@ -117,7 +133,7 @@ public final class WaitLine {
     toLookAt = false;
   }
 
-  /** The number of callers that wait here. */
+  /** The number of callers that wait here and have a connection. */
   public int size() {
     return original == null ? size : original.size;
   }
@@ -136,17 +152,50 @@ public final class WaitLine {
   }
 
   private void append(Waiter<?> waiter) {
-    waiter.previous = tail;
-    if (tail == null) {
+    waiter.number = ++lastNumber;
+    if (!waiter.isAside) {
+      insertBehind(tail, waiter);
+    }
+  }
+
+  private void insertBehind(Waiter<?> before, Waiter<?> waiter) {
+    Waiter<?> behind = before == null ? head : before.next;
+    waiter.previous = before;
+    waiter.next = behind;
+    if (before == null) {
       head = waiter;
     } else {
-      tail.next = waiter;
+      before.next = waiter;
     }
-    tail = waiter;
+    if (behind == null) {
+      tail = waiter;
+    } else {
+      behind.previous = waiter;
+    }
     size++;
   }
 
+  /** The line goes on without the caller, who keeps the place. */
+  void setAside(Waiter<?> waiter) {
+    remove(waiter);
+    waiter.isAside = true;
+  }
+
+  /** The caller is in its place again. */
+  void takeBack(Waiter<?> waiter) {
+    Waiter<?> before = tail;
+    while (before != null && before.number > waiter.number) {
+      before = before.previous;
+    }
+    waiter.isAside = false;
+    insertBehind(before, waiter);
+    look();
+  }
+
   void remove(Waiter<?> waiter) {
+    if (waiter.isAside) {
+      return;
+    }
     if (waiter.previous == null) {
       head = waiter.next;
     } else {

@@ -22,11 +22,13 @@ final class Waiter<T> {
   Waiter<?> previous; // in its line
   Waiter<?> next;
   long parkedMs;
+  long number; // ascending in its line
+  boolean isAside; // its client has no connection: it keeps its place, but the line does not see it
   int place; // its index among the object's parked callers; this and what follows is for ParkedCallers
   long untilMs;
   long timeOrder;
   boolean endsAtDeadline;
-  boolean isCollecting; // its facts are undone if the caller cannot receive the result
+  boolean isUndoable; // its facts are undone if the caller cannot receive the result
   ObjectSession session; // null when it has none
   Waiter<?> previousOfSession;
   Waiter<?> nextOfSession;

@@ -1,6 +1,9 @@
 package io.holdfast.overview;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** Writes times for people: {@code 40 s}, {@code 4 min}, {@code 3 h}, {@code 2 days}. */
+@ApiStatus.Internal
 public final class Ages {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;

@@ -10,11 +10,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What one host remembers of the last 15 minutes: samples of the objects that were used most, and what happened. Its
  * memory is bounded, whatever the host does. Thread-safe.
  */
+@ApiStatus.Internal
 public final class History {
   /** The time between samples. */
   public static final long SAMPLE_EVERY_MS = 10_000;

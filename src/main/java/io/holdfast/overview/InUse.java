@@ -2,6 +2,7 @@ package io.holdfast.overview;
 
 import java.util.Comparator;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An object that somebody holds or waits for, or that has something to take.
@@ -9,6 +10,7 @@ import java.util.Optional;
  * @param use empty for most types
  * @param stillMs how long it has made no progress, as far as that was noticed; 0 if its type does not tell
  */
+@ApiStatus.Internal
 public record InUse(String name, String type, Who who, Optional<Use> use, long stillMs, Trace trace) {
   /** Objects with waiting callers come first, then full queues and long holds. */
   static final Comparator<InUse> MOST_TELLING = Comparator.comparingLong(InUse::weight).reversed();

@@ -2,6 +2,7 @@ package io.holdfast.overview;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What one host knows: about itself, the objects in use that live there, and the clients that are connected to it.
@@ -10,8 +11,15 @@ import java.util.List;
  * @param failures per second
  * @param lately what happened there, the latest first
  */
+@ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
-    List<Overview.Event> lately) {
+    List<Overview.Event> lately, List<QuotaUse> quotas) {
+
+  /** Of a host without quotas. */
+  public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
+      List<Overview.Event> lately) {
+    this(node, calls, failures, objects, clients, lately, List.of());
+  }
 
   /**
    * The same with the most telling objects only, so that it fits a message between hosts.
@@ -29,6 +37,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       telling.add(new InUse(object.name(), object.type(), who, object.use(), object.stillMs(), object.trace()));
       left -= 1 + who.holders().size() + who.waiting().size();
     }
-    return new NodeView(node, calls, failures, telling, clients, lately);
+    return new NodeView(node, calls, failures, telling, clients, lately, quotas);
   }
 }

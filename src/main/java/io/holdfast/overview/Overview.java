@@ -14,10 +14,22 @@ import java.util.List;
  * @param clients first those that hold or wait most
  * @param clientsTotal how many clients there are in all
  * @param lately what happened, the latest first
+ * @param quotas the fullest first; in a cluster, each at the host where it is fullest
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
-    Thresholds thresholds) {
+    Thresholds thresholds, List<QuotaUse> quotas) {
+
+  /** Hosts of version 0.1 tell no quotas. */
+  public Overview {
+    quotas = quotas == null ? List.of() : quotas;
+  }
+
+  /** Without quotas. */
+  public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
+      List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds) {
+    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, List.of());
+  }
 
   /**
    * What the host or cluster does now.

@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Puts together what the hosts of a cluster know. */
+@ApiStatus.Internal
 public final class OverviewBuilder {
   private final List<NodeView> views;
   private final Thresholds thresholds;
@@ -70,7 +72,14 @@ public final class OverviewBuilder {
     return new Overview(time, node, rates, stuck.stream().limit(most).toList(), held(most), queues(most),
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
-            .limit(most).toList(), thresholds);
+            .limit(most).toList(), thresholds, quotas(most));
+  }
+
+  private List<QuotaUse> quotas(int most) {
+    Set<String> shown = new HashSet<>();
+    return views.stream().flatMap(view -> view.quotas().stream())
+        .sorted(Comparator.comparingDouble(QuotaUse::share).thenComparingLong(use -> use.bytes().used()).reversed())
+        .filter(use -> shown.add(use.quota())).limit(most).toList();
   }
 
   private List<Held> held(int most) {

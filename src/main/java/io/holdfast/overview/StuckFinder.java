@@ -84,6 +84,10 @@ final class StuckFinder {
     Use use = object.use().orElse(null);
     if (use instanceof Use.Queue queue) {
       queue(object, queue);
+    } else if (use instanceof Use.Pool pool && pool.waiting() > 0 && object.stillMs() >= thresholds.silentMs()) {
+      found.add(new Stuck(Reason.NO_TAKER, List.of(object.name()), List.of(), "Calls that wait for a worker: "
+          + pool.waiting() + ". Calls that occupy the workers: " + pool.running() + ". None has ended for "
+          + Ages.text(object.stillMs()) + ".", object.stillMs(), (int) pool.waiting()));
     } else if (use instanceof Use.Meeting meeting && meeting.missing() > 0 && object.stillMs() >= thresholds.silentMs()
         && waiting.stream().anyMatch(this::isLong)) {
       add(Reason.MISSING_PARTY, object, List.of(), (meeting.parties() - meeting.missing()) + " of " + meeting.parties()

@@ -44,6 +44,20 @@ public sealed interface Use {
   }
 
   /**
+   * A pool.
+   *
+   * @param waiting calls that no worker has taken
+   * @param running calls that workers run
+   * @param over how many have ended since the pool was made
+   */
+  record Pool(long waiting, long running, long over) implements Use {
+    @Override
+    public long progress() {
+      return over;
+    }
+  }
+
+  /**
    * A barrier or a latch.
    *
    * @param missing how many must still come before the callers that wait can go on

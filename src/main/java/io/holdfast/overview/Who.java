@@ -17,6 +17,8 @@ public record Who(List<Holds> holders, int held, List<Waits> waiting, int waits)
   public static final String PERMIT = "permit";
   /** The kind of a hold on an item of a queue. Nobody waits for it. */
   public static final String ITEM = "item";
+  /** The kind of a job of a schedule, whose lease ends when it runs. Nobody waits for it. */
+  public static final String JOB = "job";
 
   /** The same with at most so many of each. */
   Who first(int most) {
@@ -27,9 +29,10 @@ public record Who(List<Holds> holders, int held, List<Waits> waiting, int waits)
    * A client that holds the object, or a part of it.
    *
    * @param client the id of the client; empty if it is not known
-   * @param name what the client calls itself; never trust it
+   * @param name what the client calls itself; never trust it. Without a client, what the object calls the holder
    * @param holder the user of the client's session that holds it: a thread, or a Java proxy
-   * @param kind {@code lock}, {@code read}, {@code write}, {@code permit}, or {@code item} of a queue
+   * @param kind {@code lock}, {@code read}, {@code write}, {@code permit}, {@code item} of a queue, or {@code job} of a
+   *     schedule
    * @param shares levels of a lock, or permits
    * @param leaseLeftMs when the hold ends by itself; empty if it lasts until the session ends
    * @param token the fencing token, if there is one

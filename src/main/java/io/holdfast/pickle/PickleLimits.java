@@ -1,5 +1,7 @@
 package io.holdfast.pickle;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Limits on the memory and time that a pickle may take.
  *
@@ -11,6 +13,7 @@ package io.holdfast.pickle;
  * @param integerBytes bytes of one integer: the time for arithmetic and decimal digits grows faster than its length
  * @param outputBytes bytes of one pickle that is written
  */
+@ApiStatus.Internal
 public record PickleLimits(int containers, long expanded, int integerBytes, int outputBytes) {
   /** A million containers, sixteen million items, integers of 64 KiB, replies of 256 MiB. */
   public static final PickleLimits DEFAULT = new PickleLimits(1_000_000, 16_000_000, 1 << 16, 1 << 28);

@@ -25,12 +25,14 @@ import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes values as one pickle of protocol 4. An object that is reached twice is written once, as Python does: parts
  * that were shared in the pickle they came from are shared again, and a long text that a list holds a thousand times is
  * sent once. Not thread-safe; use a new writer for each pickle.
  */
+@ApiStatus.Internal
 public final class PickleWriter {
   /** Shorter texts and bytes are written each time, which is faster than looking them up. */
   static final int WORTH_REMEMBERING = 64;
@@ -417,8 +419,10 @@ public final class PickleWriter {
       out.extension((int) ((IntValue) parts.get(1)).value());
     } else if (Parts.PROXY.equals(word)) {
       DictValue form = (DictValue) parts.get(2);
-      proxy(new ProxyForm(string(form.get("managers")), string(form.get("module")), string(form.get("function")),
-          string(form.get("typeid")), form.get("address"), string(form.get("id")), (DictValue) form.get("keywords")));
+      Value managers = form.get("managers"); // the first released version did not store it
+      proxy(new ProxyForm(managers == null ? ProxyForm.MANAGERS : string(managers), string(form.get("module")),
+          string(form.get("function")), string(form.get("typeid")), form.get("address"), string(form.get("id")),
+          (DictValue) form.get("keywords")));
     } else if (!Parts.PICKLE.equals(word) || !whole(((BytesValue) parts.get(1)).value())) {
       return false;
     }

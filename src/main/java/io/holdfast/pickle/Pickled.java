@@ -10,11 +10,13 @@ import io.holdfast.value.Value;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A pickle that has been read, whose outermost tuples and lists can still be taken apart. Each part of a request
  * becomes a value of its own, so that an argument that contains itself does not affect the others.
  */
+@ApiStatus.Internal
 public final class Pickled {
   private final Object part;
   private final PickleConverter converter;

@@ -4,6 +4,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A proxy as it is pickled: {@code RebuildProxy(function, Token(typeid, address, id), "pickle", keywords)}.
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param id of the object at its server
  * @param keywords further arguments: {@code exposed} of an {@code AutoProxy}
  */
+@ApiStatus.Internal
 public record ProxyForm(String managers, String module, String function, String typeid, Value address, String id,
     DictValue keywords) {
   public static final String MANAGERS = "multiprocessing.managers";

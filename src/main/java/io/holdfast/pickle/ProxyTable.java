@@ -2,8 +2,10 @@ package io.holdfast.pickle;
 
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Translates between proxies in pickles and references to objects. The server of the objects implements it. */
+@ApiStatus.Internal
 public interface ProxyTable {
   /** Knows no objects: proxies are kept as foreign values, and references are written as data. */
   ProxyTable NONE = new ProxyTable() {

@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Marks the values that came in as pickles, so that a host writes only those as pickles again. To read a pickle is to
@@ -22,6 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>The secret is derived from the shared key, so all hosts of a cluster have the same one, and so does a host that
  * reads a journal later. After a change of the key, values with an old seal become data. Immutable and thread-safe.
  */
+@ApiStatus.Internal
 public final class Seal {
   private static final String ALGORITHM = "HmacSHA256";
   private static final byte[] LABEL = "holdfast, seal of python values, 1".getBytes(StandardCharsets.US_ASCII);

@@ -36,11 +36,13 @@ final class Sealing {
 
   private final Set<ForeignValue> genuine = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<ForeignValue> unseen = new ArrayDeque<>();
+  private final Seal seal;
   private final Mac code;
   private final byte[] chunk = new byte[CHUNK];
   private int filled;
 
   Sealing(Seal seal) {
+    this.seal = seal;
     code = seal.code();
   }
 
@@ -85,7 +87,15 @@ final class Sealing {
       return false;
     }
     List<Value> parts = ((ListValue) foreign.parts()).items();
-    return MessageDigest.isEqual(made(foreign.type(), head.items().get(0), parts), seal(head));
+    if (isSealOf(head, foreign.type(), parts)) {
+      return true;
+    }
+    List<Value> earlier = new EarlierSeals(seal).parts(parts);
+    return earlier != parts && isSealOf(head, foreign.type(), earlier);
+  }
+
+  private boolean isSealOf(TupleValue head, String type, List<Value> parts) {
+    return MessageDigest.isEqual(made(type, head.items().get(0), parts), seal(head));
   }
 
   /** The word and the seal; null when it has none. */

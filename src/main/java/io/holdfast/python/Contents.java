@@ -30,13 +30,13 @@ final class Contents {
   private static final Map<String, String> OPERATIONS = Map.of("list", "copy", "dict", "copy", "set", "copy", "array",
       "tolist");
 
-  private final HostCalls objects;
+  private final PythonCalls objects;
   private final ObjectTable table;
 
   private final ConnectionProxies proxies;
   private final Seal seal;
 
-  Contents(HostCalls objects, ObjectTable table, Typeids typeids, Seal seal) {
+  Contents(PythonCalls objects, ObjectTable table, Typeids typeids, Seal seal) {
     this.objects = objects;
     this.table = table;
     this.seal = seal;

@@ -87,7 +87,7 @@ final class HostedObjects {
   }
 
   /** No client needs it any more. */
-  static Future<Value> forget(HostCalls objects, Hosted object) {
+  static Future<Value> forget(PythonCalls objects, Hosted object) {
     return objects.call(Caller.anonymous(), WORKERS, "forget", Arguments.positional(Value.of(object.id())));
   }
 }

@@ -35,13 +35,13 @@ final class ObjectTable {
 
   private final AtomicLong proxies = new AtomicLong();
   private final String prefix;
-  private final HostCalls objects;
+  private final PythonCalls objects;
   private final LongSupplier nowMs;
   private final Map<String, Referent> all = new ConcurrentHashMap<>();
   private final Queue<ReleasedObject> released = new ConcurrentLinkedQueue<>();
 
   /** @param nodeId of this host */
-  ObjectTable(String nodeId, HostCalls objects, LongSupplier nowMs) {
+  ObjectTable(String nodeId, PythonCalls objects, LongSupplier nowMs) {
     prefix = "~" + nodeId + ".";
     this.objects = objects;
     this.nowMs = nowMs;

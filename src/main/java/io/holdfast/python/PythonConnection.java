@@ -20,6 +20,7 @@ import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
 import io.holdfast.wire.MutualChallenge;
+import io.holdfast.wire.VanishedPeers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -100,6 +101,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     quickAck = QuickAck.of(channel, PythonListener.LOG);
     channel.config().setRecvByteBufAllocator(LARGER_AND_LARGER); // before the first read, which settles it
     Loopback.unpaced(channel);
+    VanishedPeers.notice(channel);
     openedMs = setup.clock().nowMs();
   }
 
@@ -112,7 +114,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     if (full != null) {
       setup.limiter().log(peer, "was turned away: " + full.getMessage());
       phase = Phase.ENDING;
-      socket.close();
+      close();
       return;
     }
     send(challenge.challenge());
@@ -226,7 +228,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     refusal = listener.after(delay, () -> {
       if (!closed) {
         send(MutualChallenge.failure());
-        socket.close();
+        close();
       }
     });
   }
@@ -324,8 +326,8 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
       return listener.functions().run(request);
     }
     String name = request.callerName();
-    session = setup.host().sessions().open(0, "", new ClientInfo(name, "python", socket.remoteAddress() == null ? ""
-        : socket.remoteAddress().toString(), true), this);
+    session = setup.host().sessions().open(0, "", ClientInfo.ofProcess(name, "python", socket.remoteAddress() == null
+        ? "" : socket.remoteAddress().toString(), true), this);
     caller = new Caller(session.id(), "", Call.NOT_REPEATED, 0);
     ofChild = !request.isOfMainProcess();
     phase = Phase.LASTING;
@@ -425,7 +427,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   private void answered() {
     if (phase == Phase.OPEN || stopping) { // one request to the server itself is all
       phase = Phase.ENDING;
-      socket.end();
+      close();
       return;
     }
     if (socket.writeQueueFull()) {
@@ -515,8 +517,13 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     }
     if (!busy) {
       phase = Phase.ENDING;
-      socket.close();
+      close();
     }
+  }
+
+  private void close() {
+    socket.shutdownHandler(null); // Vert.x calls it for every close, also for one of ours
+    socket.close();
   }
 
   private void end(String why) {
@@ -524,7 +531,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
       setup.limiter().refused(peer, why);
     }
     phase = Phase.ENDING;
-    socket.close();
+    close();
   }
 
   private void closed() {
@@ -550,9 +557,10 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     run(this::stop);
   }
 
-  /** Nobody can resume a session without a lease. */
+  /** The cluster has ended the session, mostly because this host was cut off. The next connection gets another one. */
   @Override
   public Future<Void> displaced() {
-    throw new IllegalStateException("a session of a python connection was resumed");
+    run(() -> cut("was disconnected: its session has ended"));
+    return Future.succeededFuture();
   }
 }

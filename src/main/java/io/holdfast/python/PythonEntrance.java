@@ -5,11 +5,13 @@ import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.object.Clock;
 import io.holdfast.pickle.Seal;
 import io.holdfast.wire.ConnectionLimiter;
+import io.holdfast.wire.MutualChallenge;
 import io.netty.channel.EventLoop;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +35,9 @@ public final class PythonEntrance {
   /** A Python client takes several times the processor time of what it asks for. */
   private static final int LOOPS_FOR_ONE = 4;
   private static final long SWEEP_EVERY_MS = 1_000;
+  /** They use what not every Java has: that should fail the start, and not the first client. */
+  private static final List<Class<?>> OF_CONNECTIONS = List.of(PythonConnection.class, QuickAck.class, Loopback.class,
+      MutualChallenge.class);
 
   private final PythonSetup setup;
   private final List<PythonListener> listeners;
@@ -64,8 +69,16 @@ public final class PythonEntrance {
 
   /** @param clock what time limits are on */
   static Future<PythonEntrance> start(Host host, PythonOptions given, Clock clock) {
+    try {
+      for (Class<?> each : OF_CONNECTIONS) {
+        MethodHandles.privateLookupIn(each, MethodHandles.lookup()).ensureInitialized(each);
+      }
+    } catch (IllegalAccessException | LinkageError e) {
+      return Future.failedFuture(new IllegalStateException("this Java lacks something that the python entrance needs: "
+          + e, e));
+    }
     PythonOptions options = new PythonOptions(given);
-    HostCalls objects = new HostCalls(host);
+    PythonCalls objects = new PythonCalls(host);
     ObjectTable table = new ObjectTable(host.nodeId(), objects, clock::nowMs);
     Typeids typeids = new Typeids(objects, table, options.templates);
     Seal seal = Seal.of(options.key);
@@ -81,7 +94,10 @@ public final class PythonEntrance {
       listeners.add(listener);
       return listener;
     }, new DeploymentOptions().setInstances(Math.max(1, eventLoops((VertxInternal) vertx) / LOOPS_FOR_ONE)))
-        .map(id -> new PythonEntrance(setup, listeners, id));
+        .map(id -> {
+          host.ports().put("python", listeners.get(0).port());
+          return new PythonEntrance(setup, listeners, id);
+        });
   }
 
   private static int eventLoops(VertxInternal vertx) {
@@ -110,9 +126,15 @@ public final class PythonEntrance {
     return setup.limiter().connections();
   }
 
+  /** Changes the most connections at a time. Those above a new limit stay. */
+  public void setConnections(int most) {
+    setup.limiter().setMostConnections(most);
+  }
+
   /** Closes all connections and accepts no more. The host keeps running. */
   public Future<Void> stop() {
     leaveMetrics.run();
+    setup.host().ports().remove("python", port());
     leaveShortages.run();
     leaveNeeds.run();
     setup.host().vertx().cancelTimer(sweeping);

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.object.Clock;
 import io.holdfast.wire.MutualChallenge;
 import io.holdfast.wire.SpareArray;
+import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -48,8 +49,8 @@ final class PythonListener implements Deployable {
   public Future<?> deploy(Context given) {
     context = (ContextInternal) given;
     functions = new ServerFunctions(setup, context.nettyEventLoop());
-    server = given.owner().createNetServer(new NetServerOptions().setHost(setup.options().host).setPort(port)
-        .setTcpNoDelay(true).setTcpKeepAlive(true));
+    server = given.owner().createNetServer(VanishedPeers.notice(new NetServerOptions().setHost(setup.options().host)
+        .setPort(port).setTcpNoDelay(true)));
     server.connectHandler(this::connected);
     sweep = given.owner().setPeriodic(SWEEP_EVERY_MS, tick -> {
       long now = setup.clock().nowMs();

@@ -14,19 +14,24 @@ import java.util.List;
 public final class PythonOptions {
   /** The default port. */
   public static final int DEFAULT_PORT = 7871;
-  /** By default a message has at most 64 MiB. */
+  /** By default a message has at most an eighth of the heap, but this much in any case. */
   public static final int DEFAULT_MESSAGE_BYTES = 64 << 20;
   /** By default an entrance has at most 20,000 connections. */
   public static final int DEFAULT_CONNECTIONS = 20_000;
   /** By default an object stays for 60 s after its last proxy is gone. */
   public static final long DEFAULT_GRACE_MS = 60_000;
 
+  /** A message is in memory several times while it is handled. */
+  private static final int PART_OF_HEAP = 8;
+  /** What a longer one brings could not be returned in one answer. */
+  private static final int MOST_MESSAGE_BYTES = 240 << 20;
+
   final byte[] key;
   String host = "127.0.0.1";
   int port = DEFAULT_PORT;
   boolean md5 = true;
   List<Template> templates = List.of();
-  int messageBytes = DEFAULT_MESSAGE_BYTES;
+  int messageBytes = defaultMessageBytes();
   int connections = DEFAULT_CONNECTIONS;
   int strangers = 1_000;
   long handshakeMs = 10_000;
@@ -84,10 +89,18 @@ public final class PythonOptions {
 
   // ---------------------------------------------------------------- limits
 
-  /** Sets the longest message from a client; default 64 MiB. A longer one gets an error. */
+  /**
+   * Sets the longest message from a client. A longer one gets an error. 0 means the default: an eighth of the heap,
+   * from 64 to 240 MiB.
+   */
   public PythonOptions setMessageBytes(int bytes) {
-    messageBytes = (int) positive("limits.python.messageBytes", bytes);
+    messageBytes = bytes == 0 ? defaultMessageBytes() : (int) positive("limits.python.messageBytes", bytes);
     return this;
+  }
+
+  private static int defaultMessageBytes() {
+    long part = Runtime.getRuntime().maxMemory() / PART_OF_HEAP;
+    return (int) Math.max(DEFAULT_MESSAGE_BYTES, Math.min(MOST_MESSAGE_BYTES, part));
   }
 
   /** Sets the greatest number of connections; default 20,000. */
@@ -128,5 +141,17 @@ public final class PythonOptions {
       throw new IllegalArgumentException(name + " must be at least 1, not " + value);
     }
     return value;
+  }
+
+  /** @deprecated Use the constructor. */
+  @Deprecated
+  public static PythonOptions of(byte[] key) {
+    return new PythonOptions(key);
+  }
+
+  /** @deprecated Use {@link #setAddress}. */
+  @Deprecated
+  public PythonOptions withAddress(String host, int port) {
+    return new PythonOptions(this).setAddress(host, port);
   }
 }

@@ -21,7 +21,7 @@ import io.vertx.core.Future;
  * @param contents reads objects that are arguments
  */
 record PythonSetup(Host host, PythonOptions options, Clock clock, ConnectionLimiter limiter, Seal seal,
-    HostCalls objects, ObjectTable table, Typeids typeids, Contents contents) {
+    PythonCalls objects, ObjectTable table, Typeids typeids, Contents contents) {
 
   /**
    * What a client's proxy refers to. A named object is also found by a proxy that is older than this host's process.

@@ -4,6 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
@@ -14,8 +16,8 @@ import org.slf4j.Logger;
  * for a delayed acknowledgement. The kernel forgets the wish, so it is repeated after every read.
  */
 final class QuickAck {
-  private static final ChannelOption<Boolean> EPOLL = EpollChannelOption.TCP_QUICKACK;
-  private static final ChannelOption<Boolean> NIO = NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK);
+  /** By transport. A JRE without the module jdk.net lacks the first. */
+  private static final List<ChannelOption<Boolean>> KNOWN = known();
   private static final AtomicBoolean SAID = new AtomicBoolean();
 
   private final Channel channel;
@@ -26,9 +28,17 @@ final class QuickAck {
     this.option = option;
   }
 
+  private static List<ChannelOption<Boolean>> known() {
+    try {
+      return Arrays.asList(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), EpollChannelOption.TCP_QUICKACK);
+    } catch (NoClassDefFoundError withoutModule) {
+      return List.of(EpollChannelOption.TCP_QUICKACK);
+    }
+  }
+
   /** For one connection; asks at once. */
   static QuickAck of(Channel channel, Logger log) {
-    ChannelOption<Boolean> works = set(channel, NIO) ? NIO : set(channel, EPOLL) ? EPOLL : null;
+    ChannelOption<Boolean> works = KNOWN.stream().filter(each -> set(channel, each)).findFirst().orElse(null);
     if (works == null && channel.isOpen() && !SAID.getAndSet(true)) {
       log.warn("this platform has no TCP_QUICKACK: each new connection of a Python client takes some 40 ms longer");
     }

@@ -31,12 +31,12 @@ final class Typeids {
   private static final int LONGEST_SHOWN = 80;
   private static final int MOST_SUGGESTED = 9;
 
-  private final HostCalls objects;
+  private final PythonCalls objects;
   private final ObjectTable table;
   private final Map<String, List<Template>> declared;
   private final Map<String, Adapter> ofOtherTypes = new ConcurrentHashMap<>();
 
-  Typeids(HostCalls objects, ObjectTable table, List<Template> declared) {
+  Typeids(PythonCalls objects, ObjectTable table, List<Template> declared) {
     this.objects = objects;
     this.table = table;
     this.declared = declared.stream().collect(Collectors.groupingBy(Template::typeid));
@@ -58,8 +58,8 @@ final class Typeids {
       Creation creation = new Creation(setup, loop, typeid, own, DictValue.of(), arguments, named);
       try {
         return own.make(creation).map(table::created);
-      } catch (NeedsWorkers needed) {
-        return HostedObjects.make(setup, typeid, arguments, named).map(made -> made.orElseThrow(() -> needed));
+      } catch (NeedsWorkers | Raised refused) { // a program may have a class of its own with the name of a host's type
+        return HostedObjects.make(setup, typeid, arguments, named).map(made -> made.orElseThrow(() -> refused));
       }
     }
     return HostedObjects.make(setup, typeid, arguments, named).compose(made -> made.isPresent()

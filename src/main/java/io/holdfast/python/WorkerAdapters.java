@@ -36,6 +36,7 @@ final class WorkerAdapters {
   static Adapter pool() {
     return Adapter.of("workers", Adapter.AUTO_PROXY)
         .unchecked("attach", "attach")
+        .unchecked("leave", "leave")
         .unchecked("offered", "offered")
         .method("workers.call(function, args=(), named=None, tries=3)", call -> task(call, "call"))
         .method("workers.run(code, args=(), named=None, tries=3)", call -> task(call, "run"))

@@ -261,11 +261,30 @@ final class ArrayObject extends SequenceObject<ArrayObject.ArrayFact> implements
     }
   }
 
+  /** An operation that returns an item and puts none in its place has taken it. */
+  @Override
+  protected ArrayFact removal(ArrayFact fact) {
+    return fact instanceof Spliced taken && taken.count > 0 && taken.items.value().length == 0
+        ? new Spliced(taken.start, 0, new BytesValue(items.bytes(taken.start, taken.count))) : null;
+  }
+
+  @Override
+  protected boolean takeBack(ArrayFact removal) {
+    Spliced back = (Spliced) removal;
+    commit(new Spliced(Math.min(back.start, items.size()), 0, back.items));
+    return true;
+  }
+
   @Override
   protected Stream<ArrayFact> snapshot() {
     return IntStream.iterate(0, start -> start < items.size(), start -> start + SNAPSHOT_ITEMS)
         .mapToObj(start -> new Spliced(start, 0,
             new BytesValue(items.bytes(start, Math.min(SNAPSHOT_ITEMS, items.size() - start)))));
+  }
+
+  @Override
+  protected long itemCount() {
+    return items.size();
   }
 
   @Override

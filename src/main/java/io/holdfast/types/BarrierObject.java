@@ -91,7 +91,7 @@ final class BarrierObject extends BuiltInObject<BarrierObject.BarrierFact> imple
   private Breakage broken; // null while whole
 
   private BitSet attended = new BitSet(); // the places of this generation whose calls are parked here: not a fact
-  private final WaitLine waiting = openWhile(() -> false); // each caller has a condition of its own
+  private final WaitLine waiting = openWhile(() -> false).forAll(); // each caller has a condition of its own
 
   BarrierObject(int parties, Wait timeoutMs) {
     if (parties < 1) {

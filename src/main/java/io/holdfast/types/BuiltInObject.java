@@ -41,6 +41,11 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
   @Override
   protected final void begins() {
     lifetimes.forEach(Lifetimes::begin);
+    begun();
+  }
+
+  /** The object serves from now on; see {@link SharedObject#begins}. */
+  void begun() {
   }
 
   /** Called before every call, too: the timer may be late. */

@@ -3,6 +3,7 @@ package io.holdfast.types;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.Map;
 
 /** Typed proxies of the built-in types, for the Java client: {@code objects.queue("jobs", Job.class)}. */
@@ -73,6 +74,16 @@ public interface BuiltInProxies {
   /** A latch that opens when it was counted down this many times. */
   default SharedLatch latch(String name, long count) {
     return object(SharedLatch.class, name, DictValue.of("count", count));
+  }
+
+  /** A limiter: in each window of so many milliseconds it gives at most so many permits, to all callers together. */
+  default SharedLimiter limiter(String name, long limit, long perMs) {
+    return object(SharedLimiter.class, name, DictValue.of("limit", limit, "per_ms", perMs));
+  }
+
+  /** As {@link #limiter(String, long, long)}. */
+  default SharedLimiter limiter(String name, long limit, Duration per) {
+    return limiter(name, limit, per.toMillis());
   }
 
   /** A list of any values. */
@@ -160,6 +171,11 @@ public interface BuiltInProxies {
   /** @param options {@code value}, {@code owned} */
   default SharedBoundedSemaphore boundedSemaphore(String name, DictValue options) {
     return object(SharedBoundedSemaphore.class, name, options);
+  }
+
+  /** A schedule; a new one has no jobs. */
+  default SharedSchedule schedule(String name) {
+    return object(SharedSchedule.class, name, new DictValue(Map.of()));
   }
 
   /** A semaphore with owners; a new one has one permit. Each proxy is a holder of its own. */

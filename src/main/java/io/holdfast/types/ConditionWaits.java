@@ -72,10 +72,16 @@ final class ConditionWaits {
         : ofSession(session).stream().filter(waiting -> waiting.callId() == callId).findFirst().orElse(null);
   }
 
-  /** The callers that have waited longest for a signal on this condition. */
+  /** Who gets so many signals: the callers that have waited longest, but first those that are connected. */
   List<Long> longest(String condition, long count) {
-    return toNotify.tailSet(firstOf("", condition)).stream().takeWhile(one -> one.condition().equals(condition))
+    return Stream.of(true, false).flatMap(connected -> toNotify.tailSet(firstOf("", condition)).stream()
+        .takeWhile(one -> one.condition().equals(condition)).filter(one -> isConnected(one.id()) == connected))
         .limit(Math.max(0, count)).map(Waits::id).toList();
+  }
+
+  private boolean isConnected(long id) {
+    WaitLine line = lines.get(id);
+    return line != null && !line.isEmpty();
   }
 
   /** The waiting callers of a session, oldest first. */

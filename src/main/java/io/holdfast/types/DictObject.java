@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -498,26 +497,34 @@ final class DictObject extends Nestable<DictFact> implements SharedDict<Value, V
   }
 
   @Override
-  protected BooleanSupplier putBack(DictFact fact) {
+  protected DictFact removal(DictFact fact) {
     int entry = fact instanceof DictFact.Removed removed ? entries.find(removed.key())
         : fact instanceof DictFact.LastRemoved ? entries.last() : -1;
     if (entry < 0) {
       return null;
     }
     Value key = entries.key(entry);
-    DictFact stored = DictFact.stored(key, entries.value(entry), lives.lastsMs(key));
-    return () -> {
-      boolean missing = entries.find(key) < 0;
-      if (missing) {
-        commit(stored);
-      }
-      return missing;
-    };
+    return DictFact.stored(key, entries.value(entry), lives.lastsMs(key));
+  }
+
+  @Override
+  protected boolean takeBack(DictFact stored) {
+    boolean missing = entries.find(stored instanceof DictFact.Stored one ? one.key()
+        : ((DictFact.StoredFor) stored).key()) < 0;
+    if (missing) {
+      commit(stored);
+    }
+    return missing;
   }
 
   @Override
   protected Stream<DictFact> snapshot() {
     return state.snapshot();
+  }
+
+  @Override
+  protected long itemCount() {
+    return entries.size();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -56,5 +57,10 @@ public interface HoldOperations {
    */
   default Future<HoldEnd> lost(Grant grant) {
     return lost(grant.token(), Wait.forever()).map(Optional::orElseThrow);
+  }
+
+  /** As {@link #renew(long)}. */
+  default Future<Grant> renew(Duration lease) {
+    return renew(lease.toMillis());
   }
 }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The operations of a list. They decide and commit facts; {@link ListState} applies them. */
@@ -217,20 +216,26 @@ final class ListObject extends SequenceObject<ListFact> implements SharedList<Va
   }
 
   @Override
-  protected BooleanSupplier putBack(ListFact fact) {
-    if (!(fact instanceof ListFact.Deleted deleted)) {
-      return null;
-    }
-    Value item = state.items.get(deleted.index());
-    return () -> {
-      commit(new ListFact.Inserted(Math.min(deleted.index(), state.items.size()), item));
-      return true;
-    };
+  protected ListFact removal(ListFact fact) {
+    return fact instanceof ListFact.Deleted deleted
+        ? new ListFact.Inserted(deleted.index(), state.items.get(deleted.index())) : null;
+  }
+
+  @Override
+  protected boolean takeBack(ListFact removal) {
+    ListFact.Inserted back = (ListFact.Inserted) removal;
+    commit(new ListFact.Inserted(Math.min(back.index(), state.items.size()), back.item()));
+    return true;
   }
 
   @Override
   protected Stream<ListFact> snapshot() {
     return state.items.stream().map(ListFact.Appended::new);
+  }
+
+  @Override
+  protected long itemCount() {
+    return state.items.size();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
  * <p>The names {@code await}, {@code signal} and {@code signalAll} are those of {@code java.util.concurrent}. Python
  * programs call the same operations {@code wait}, {@code notify} and {@code notify_all}.
  */
-public interface LockOperations extends HoldOperations {
+public interface LockOperations extends HoldOperations, FormerLock {
   /** The longest name of a condition, in characters. */
   int LONGEST_CONDITION = 100;
 
@@ -33,7 +34,7 @@ public interface LockOperations extends HoldOperations {
 
   @Operation(value = "Releases the lock; the caller that has waited longest gets it at once. Fails with NotOwner if "
       + "the caller does not hold it or has lost it, with RuntimeError if owned=false and it is not locked.",
-      python = {"release", "release_lock", "__exit__"})
+      python = {"release", "release_lock", "__exit__"}, shrinks = true)
   Future<Void> release();
 
   @Operation(value = "Returns true if somebody holds the lock.", reads = true, python = {"locked", "locked_lock"})
@@ -44,16 +45,17 @@ public interface LockOperations extends HoldOperations {
       + "lock again, which can take longer than the wait. The token is then a new one and the lease starts again in "
       + "full; renew returns both. A call that is cancelled or times out returns without the lock and passes its "
       + "signal on. Fails with NotOwner, or RuntimeError if owned=false, when the caller does not hold the lock.",
-      python = "wait")
+      python = "wait", formerly = "wait")
   Future<Boolean> await(Wait wait, @Default("\"\"") String condition);
 
   @Operation(value = "Wakes up to n callers that wait for the condition, the longest waiting first. Each goes on once "
       + "it has the lock. Fails with NotOwner, or RuntimeError if owned=false, when the caller does not hold the lock.",
-      python = "notify")
+      python = "notify", formerly = "notify")
   Future<Void> signal(@Default("1") long n, @Default("\"\"") String condition);
 
   @Operation(value = "Wakes all callers that wait for the condition. Fails with NotOwner, or RuntimeError if "
-      + "owned=false, when the caller does not hold the lock.", python = {"notify_all", "notifyAll"})
+      + "owned=false, when the caller does not hold the lock.", python = {"notify_all", "notifyAll"},
+      formerly = "notify_all")
   Future<Void> signalAll(@Default("\"\"") String condition);
 
   /** Acquires the lock, waiting as long as it takes. */
@@ -113,5 +115,10 @@ public interface LockOperations extends HoldOperations {
   /** As above, for the condition without a name. */
   default Future<Boolean> waitFor(Supplier<Future<Boolean>> predicate, Wait wait) {
     return waitFor(predicate, wait, "");
+  }
+
+  /** As {@link #lease(long, Wait)}. */
+  default Future<Optional<Grant>> lease(Duration lease, Wait wait) {
+    return lease(lease.toMillis(), wait);
   }
 }

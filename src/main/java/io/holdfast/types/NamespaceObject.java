@@ -191,6 +191,11 @@ final class NamespaceObject extends BuiltInObject<NamespaceObject.NamespaceFact>
   }
 
   @Override
+  protected long itemCount() {
+    return attributes.size();
+  }
+
+  @Override
   protected void describe(BiConsumer<String, Value> details) {
     details.accept("length", Value.of(attributes.size()));
   }

@@ -28,6 +28,13 @@ sealed interface QueueFact {
   record PutBack(long arrival, Value item, int deliveries) implements QueueFact {
   }
 
+  /** The same for an item with a key. */
+  record PutBackNamed(long arrival, Value item, int deliveries, String key, long keepMs) implements QueueFact {
+    Named name() {
+      return new Named(arrival, key, keepMs);
+    }
+  }
+
   /** The next item was leased by a session. */
   record Leased(long id, String session, long leaseMs) implements QueueFact {
   }
@@ -106,5 +113,30 @@ sealed interface QueueFact {
 
   /** In a snapshot: a dead letter. */
   record Buried(long number, Value item, int deliveries, DeadLetter.Reason reason) implements QueueFact {
+  }
+
+  /** A dead letter that was taken is back, and had a key. */
+  record BuriedNamed(long number, Value item, int deliveries, DeadLetter.Reason reason, String key, long keepMs)
+      implements QueueFact {
+  }
+
+  /**
+   * An item has this key.
+   *
+   * @param keepMs how long the key stays taken after the item is done
+   */
+  record Named(long arrival, String key, long keepMs) implements QueueFact {
+  }
+
+  /** The key of an item that is done may be used again. */
+  record KeyFreed(String key) implements QueueFact {
+  }
+
+  /** In a snapshot: the key of an item that is done. */
+  record KeyKept(String key, long ms) implements QueueFact {
+  }
+
+  /** In a snapshot: a dead letter had this key. */
+  record NamedDead(long number, String key, long keepMs) implements QueueFact {
   }
 }

@@ -19,12 +19,12 @@ import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +38,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   private final int maxDeliveries;
   private final Lifetimes<Long> leaseEnds; // by the id of the delivery
   private final QueueState state;
+  private final ItemTraces traces = new ItemTraces();
 
   // for the overview, not state: the session that took the last item, and the latest dead letters
   private String taker;
@@ -63,7 +64,8 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     tellsUse();
     leaseEnds = lifetimes(ids -> giveBack(ids, DeadLetter.Reason.LEASE_OVER));
     Lifetimes<Long> delayEnds = lifetimes(arrivals -> arrivals.forEach(one -> commit(new QueueFact.Due(one))));
-    state = new QueueState(undos, leaseEnds, delayEnds, kind, maxDeadLetters);
+    Lifetimes<String> keyEnds = lifetimes(keys -> keys.forEach(one -> commit(new QueueFact.KeyFreed(one))));
+    state = new QueueState(undos, leaseEnds, delayEnds, keyEnds, kind, maxDeadLetters);
     putters = openWhile(() -> state.isShutDown() || hasRoom(1));
     takers = openWhile(() -> state.isShutDown() || hasItem());
     joiners = openWhile(() -> state.unfinished() == 0);
@@ -93,13 +95,68 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   @Override
   public Future<Void> putMany(List<Value> items, Wait wait, long delayMs) {
     requireDelay(delayMs);
+    requirePossible(items);
+    return putters.enter(wait, () -> state.isShutDown() || hasRoom(items.size()), this::noRoom,
+        () -> add(items, delayMs));
+  }
+
+  private void requirePossible(List<Value> items) {
     Bulk.requireAtMost(items, "items");
     if (maxsize > 0 && items.size() > maxsize) {
       throw new TooLarge(items.size() + " items can never fit: the queue's maxsize is " + maxsize
           + "; put them in parts");
     }
-    return putters.enter(wait, () -> state.isShutDown() || hasRoom(items.size()), this::noRoom,
-        () -> add(items, delayMs));
+  }
+
+  @Override
+  public Future<Boolean> putUnique(Value item, String key, Wait wait, long delayMs, long keepKeyMs) {
+    return putManyUnique(List.of(item), List.of(key), wait, delayMs, keepKeyMs).map(List::isEmpty);
+  }
+
+  /** Waits only for items that are to be added, and looks at the keys again when there is room. */
+  @Override
+  public Future<List<String>> putManyUnique(List<Value> items, List<String> keys, Wait wait, long delayMs,
+      long keepKeyMs) {
+    requireDelay(delayMs);
+    requirePossible(items);
+    requireKeys(items, keys, keepKeyMs);
+    if (!state.isShutDown() && keys.stream().allMatch(state.keys::isTaken)) {
+      return Future.succeededFuture(keys);
+    }
+    return putters.enter(wait, () -> state.isShutDown() || hasRoom(freeKeys(keys)), this::noRoom, () -> {
+      Map<String, Value> added = new LinkedHashMap<>();
+      List<String> refused = new ArrayList<>();
+      for (int i = 0; i < keys.size(); i++) {
+        if (state.keys.isTaken(keys.get(i)) || added.putIfAbsent(keys.get(i), items.get(i)) != null) {
+          refused.add(keys.get(i));
+        }
+      }
+      long arrival = state.arrivals();
+      add(List.copyOf(added.values()), delayMs);
+      for (String key : added.keySet()) {
+        commit(new QueueFact.Named(++arrival, key, keepKeyMs));
+      }
+      return refused;
+    });
+  }
+
+  private int freeKeys(List<String> keys) {
+    return (int) keys.stream().filter(key -> !state.keys.isTaken(key)).distinct().count();
+  }
+
+  private static void requireKeys(List<Value> items, List<String> keys, long keepKeyMs) {
+    if (keys.size() != items.size()) {
+      throw new BadArguments("'keys' has " + keys.size() + " keys for " + items.size() + " items; give each item one");
+    }
+    for (String key : keys) {
+      if (key.length() > LONGEST_KEY) {
+        throw new TooLarge("a key has at most " + LONGEST_KEY + " characters, not " + key.length()
+            + "; use a shorter one, such as a hash");
+      }
+    }
+    if (keepKeyMs < 0 || keepKeyMs > LONGEST_DELAY_MS) {
+      throw new BadArguments("'keep_key_ms' is 0 to " + LONGEST_DELAY_MS + " milliseconds, not " + keepKeyMs);
+    }
   }
 
   private Void add(List<Value> items, long delayMs) {
@@ -107,6 +164,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     state.items.requirePlaces(items);
     for (Value item : items) {
       commit(delayMs == 0 ? new QueueFact.Added(item) : new QueueFact.Delayed(item, delayMs));
+      traces.arrived(state.arrivals(), traceHeaders());
     }
     return null;
   }
@@ -253,6 +311,12 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     return DONE;
   }
 
+  @Override
+  public Future<Map<String, String>> traceOf(long id) {
+    QueueFact.Lent lent = state.leases.get(id);
+    return Future.succeededFuture(lent == null ? Map.of() : traces.of(lent.arrival()));
+  }
+
   private static void requireLease(long leaseMs) {
     if (leaseMs < 1 || leaseMs > LONGEST_LEASE_MS) {
       throw new BadArguments("'lease_ms' is 1 to " + LONGEST_LEASE_MS + " milliseconds, not " + leaseMs);
@@ -328,6 +392,18 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     return Future.succeededFuture(letter);
   }
 
+  @Override
+  public Future<Boolean> setAside() {
+    String session = requireHolder().session();
+    boolean hasItem = hasItem();
+    if (hasItem) {
+      long id = deliver(session, LONGEST_LEASE_MS).id();
+      noteDeath(session);
+      commit(new QueueFact.Died(id, DeadLetter.Reason.RELEASED));
+    }
+    return Future.succeededFuture(hasItem);
+  }
+
   private DeadLetter<Value> requireDeadLetter(long id) {
     DeadLetter<Value> letter = state.deadLetters.get(id);
     if (letter == null) {
@@ -344,9 +420,18 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     if (!hasRoom(1)) {
       throw noRoom();
     }
+    if (isKeyTaken(id)) {
+      throw new Failed("ValueError", "the queue has another item with the key '" + state.keys.ofDeadLetter(id).key()
+          + "', or keeps the key; requeue the dead letter later, or take it");
+    }
     state.items.requirePlaces(List.of(letter.item()));
     commit(new QueueFact.Requeued(id));
     return DONE;
+  }
+
+  private boolean isKeyTaken(long deadLetter) {
+    QueueFact.Named name = state.keys.ofDeadLetter(deadLetter);
+    return name != null && state.keys.isTaken(name.key());
   }
 
   @Override
@@ -358,7 +443,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
       if (!hasRoom(1) || requeued == most) {
         break;
       }
-      if (hasPlace(letter.item())) {
+      if (!isKeyTaken(letter.id()) && hasPlace(letter.item())) {
         commit(new QueueFact.Requeued(letter.id()));
         requeued++;
       }
@@ -484,40 +569,50 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   }
 
   @Override
-  protected BooleanSupplier putBack(QueueFact fact) {
+  protected QueueFact removal(QueueFact fact) {
     if (fact instanceof QueueFact.Taken) {
       Held item = state.items.head();
-      return () -> putBack(item);
-    } else if (fact instanceof QueueFact.Leased leased) {
-      return () -> release(leased);
+      QueueFact.Named name = state.keys.ofItem(item.arrival());
+      return name == null ? new QueueFact.PutBack(item.arrival(), item.item(), item.deliveries())
+          : new QueueFact.PutBackNamed(item.arrival(), item.item(), item.deliveries(), name.key(), name.keepMs());
     } else if (fact instanceof QueueFact.DeadLetterTaken taken) {
       DeadLetter<Value> letter = state.deadLetters.get(taken.number());
-      return () -> {
-        commit(new QueueFact.Buried(letter.id(), letter.item(), letter.count(), letter.reason()));
-        return true;
-      };
+      QueueFact.Named name = state.keys.ofDeadLetter(taken.number());
+      return name == null ? new QueueFact.Buried(letter.id(), letter.item(), letter.count(), letter.reason())
+          : new QueueFact.BuriedNamed(letter.id(), letter.item(), letter.count(), letter.reason(), name.key(),
+              name.keepMs());
     }
-    return null;
+    return fact instanceof QueueFact.Leased ? fact : null;
   }
 
-  private boolean putBack(Held item) {
-    if (state.dropsReturned() || !hasPlace(item.item())) {
+  @Override
+  protected boolean takeBack(QueueFact removal) {
+    if (removal instanceof QueueFact.Leased leased) {
+      if (state.leases.containsKey(leased.id())) { // else it went back by itself
+        giveBack(List.of(leased.id()), DeadLetter.Reason.RELEASED);
+      }
+      return true;
+    } else if (removal instanceof QueueFact.PutBack back && !canReturn(back.item())
+        || removal instanceof QueueFact.PutBackNamed named
+            && !(canReturn(named.item()) && state.keys.isFreeFor(named.name()))) {
       return false;
     }
-    commit(new QueueFact.PutBack(item.arrival(), item.item(), item.deliveries()));
+    commit(removal);
     return true;
   }
 
-  private boolean release(QueueFact.Leased leased) {
-    if (state.leases.containsKey(leased.id())) {
-      giveBack(List.of(leased.id()), DeadLetter.Reason.RELEASED);
-    }
-    return true; // else it went back by itself
+  private boolean canReturn(Value item) {
+    return !state.dropsReturned() && hasPlace(item);
   }
 
   @Override
   protected Stream<QueueFact> snapshot() {
     return state.snapshot();
+  }
+
+  @Override
+  protected long itemCount() {
+    return state.items.size() + state.leases.size() + state.delays.size() + state.deadLetters.size();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.holdfast.types;
 import io.holdfast.types.QueueFact.Acknowledged;
 import io.holdfast.types.QueueFact.Added;
 import io.holdfast.types.QueueFact.Buried;
+import io.holdfast.types.QueueFact.BuriedNamed;
 import io.holdfast.types.QueueFact.Cleared;
 import io.holdfast.types.QueueFact.Counted;
 import io.holdfast.types.QueueFact.DeadLetterTaken;
@@ -13,10 +14,15 @@ import io.holdfast.types.QueueFact.Due;
 import io.holdfast.types.QueueFact.Extended;
 import io.holdfast.types.QueueFact.Held;
 import io.holdfast.types.QueueFact.HeldBack;
+import io.holdfast.types.QueueFact.KeyFreed;
+import io.holdfast.types.QueueFact.KeyKept;
 import io.holdfast.types.QueueFact.Leased;
 import io.holdfast.types.QueueFact.Lent;
+import io.holdfast.types.QueueFact.Named;
+import io.holdfast.types.QueueFact.NamedDead;
 import io.holdfast.types.QueueFact.Postponed;
 import io.holdfast.types.QueueFact.PutBack;
+import io.holdfast.types.QueueFact.PutBackNamed;
 import io.holdfast.types.QueueFact.Requeued;
 import io.holdfast.types.QueueFact.Returned;
 import io.holdfast.types.QueueFact.ShutDown;
@@ -38,6 +44,7 @@ final class QueueState {
   private final int mostDeadLetters;
 
   final QueueOrder items;
+  final QueueKeys keys;
   final NavigableMap<Long, Lent> leases = new TreeMap<>(); // by id: in order of delivery
   final NavigableMap<Long, HeldBack> delays = new TreeMap<>(); // by arrival
   final NavigableMap<Long, DeadLetter<Value>> deadLetters = new TreeMap<>(); // by number: the oldest first
@@ -47,15 +54,17 @@ final class QueueState {
   /**
    * @param leaseEnds of leases, by id
    * @param delayEnds of delays, by arrival
+   * @param keyEnds of the keys of items that are done
    */
-  QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, Lifetimes<Long> delayEnds, SharedQueue.Kind kind,
-      int mostDeadLetters) {
+  QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, Lifetimes<Long> delayEnds, Lifetimes<String> keyEnds,
+      SharedQueue.Kind kind, int mostDeadLetters) {
     this.undos = undos;
     this.leaseEnds = leaseEnds;
     this.delayEnds = delayEnds;
     this.mostDeadLetters = mostDeadLetters;
     items = kind == SharedQueue.Kind.PRIORITY ? new PriorityOrder(undos)
         : new ArrivalOrder(kind == SharedQueue.Kind.FIFO, undos);
+    keys = new QueueKeys(undos, keyEnds);
   }
 
   /** The number of items that have come so far. */
@@ -105,16 +114,21 @@ final class QueueState {
       items.forget(item);
       items.add(item);
     } else if (fact instanceof Taken) {
-      items.take();
+      keys.done(items.take().arrival());
     } else if (fact instanceof PutBack back) {
       items.putBack(new Held(back.arrival(), back.item(), back.deliveries()));
+    } else if (fact instanceof PutBackNamed back) {
+      items.putBack(new Held(back.arrival(), back.item(), back.deliveries()));
+      keys.take(back.name());
     } else if (fact instanceof Leased leased) {
       count(counted.arrivals(), leased.id(), counted.finished());
       Held item = items.take();
       lend(new Lent(leased.id(), leased.session(), leased.leaseMs(), item.arrival(), item.item(),
           item.deliveries() + 1));
     } else if (fact instanceof Acknowledged acknowledged) {
-      items.forget(returned(acknowledged.id()));
+      Held item = returned(acknowledged.id());
+      items.forget(item);
+      keys.done(item.arrival());
       finish(1);
     } else if (fact instanceof Returned returned) {
       giveBack(returned(returned.id()));
@@ -128,10 +142,13 @@ final class QueueState {
           lease.deliveries()));
     } else if (fact instanceof Requeued requeued) {
       items.add(arrived(undos.remove(deadLetters, requeued.number()).item()));
+      keys.revive(requeued.number(), counted.arrivals());
     } else if (fact instanceof DeadLetterTaken taken) {
       undos.remove(deadLetters, taken.number());
+      keys.forget(taken.number());
     } else if (fact instanceof DeadLettersCleared) {
       undos.clear(deadLetters);
+      keys.forgetDeadLetters();
     } else if (fact instanceof Cleared) {
       dropAll();
     } else if (fact instanceof TaskDone) {
@@ -153,6 +170,17 @@ final class QueueState {
       lend(lent);
     } else if (fact instanceof Buried buried) {
       bury(new DeadLetter<>(buried.number(), buried.item(), buried.deliveries(), buried.reason()));
+    } else if (fact instanceof BuriedNamed buried) {
+      bury(new DeadLetter<>(buried.number(), buried.item(), buried.deliveries(), buried.reason()));
+      keys.bury(buried.number(), new Named(0, buried.key(), buried.keepMs()));
+    } else if (fact instanceof Named name) {
+      keys.take(name);
+    } else if (fact instanceof KeyFreed freed) {
+      keys.free(freed.key());
+    } else if (fact instanceof KeyKept kept) {
+      keys.keep(kept);
+    } else if (fact instanceof NamedDead dead) {
+      keys.bury(dead.number(), new Named(0, dead.key(), dead.keepMs()));
     }
   }
 
@@ -182,6 +210,7 @@ final class QueueState {
   private void giveBack(Held item) {
     if (dropsReturned()) {
       items.forget(item);
+      keys.drop(item.arrival());
       finish(1);
     } else {
       items.putBack(item);
@@ -193,8 +222,10 @@ final class QueueState {
     finish(1);
     long number = counted.deaths() + 1;
     bury(new DeadLetter<>(number, item.item(), item.deliveries(), reason));
+    keys.die(item.arrival(), number);
     int over = deadLetters.size() > mostDeadLetters ? 1 : 0;
     if (over == 1) {
+      keys.forget(deadLetters.firstKey());
       undos.remove(deadLetters, deadLetters.firstKey());
     }
     count(new Counted(counted.arrivals(), counted.deliveries(), counted.finished(), number, counted.dropped() + over));
@@ -210,6 +241,7 @@ final class QueueState {
     delays.values().forEach(delay -> items.forget(delay.held()));
     undos.clear(delays);
     delayEnds.clear();
+    keys.dropAllBut(leases.values().stream().map(Lent::arrival));
   }
 
   /** An item that was marked as done before it was taken counts as done once it is taken. */
@@ -234,7 +266,8 @@ final class QueueState {
     Stream<QueueFact> end = Stream.ofNullable(shutDown);
     Stream<QueueFact> buried = deadLetters.values().stream().map(letter -> new Buried(letter.id(), letter.item(),
         letter.count(), letter.reason()));
-    return Stream.of(whole, end, leases.values().stream(), delays.values().stream(), items.inOrder(), buried)
+    return Stream.of(whole, end, leases.values().stream(), delays.values().stream(), items.inOrder(), buried,
+        keys.snapshot())
         .flatMap(part -> part);
   }
 }

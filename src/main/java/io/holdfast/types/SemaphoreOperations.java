@@ -4,6 +4,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -11,7 +12,7 @@ import java.util.Optional;
  * The tokens of a semaphore with one permit fence as those of a lock do. With more permits several holders act at the
  * same time, and a guard accepts only the one with the latest token.
  */
-public interface SemaphoreOperations extends HoldOperations {
+public interface SemaphoreOperations extends HoldOperations, FormerSemaphore {
 
   @Operation(value = "Acquires permits, all of them or none, and holds them until they are released or the session "
       + "ends. Waits while there are too few. Returns true once acquired, false if the wait ends first. Fails with "
@@ -29,7 +30,7 @@ public interface SemaphoreOperations extends HoldOperations {
   @Operation(value = "Releases permits. Fails with ValueError for fewer than 1, with NotOwner for more than the caller "
       + "holds; then none is released. If owned=false anybody may release any number: fails with OverflowError above "
       + "64 bits, and a bounded semaphore fails with ValueError above its initial number.",
-      python = {"release", "__exit__"})
+      python = {"release", "__exit__"}, shrinks = true)
   Future<Void> release(@Default("1") long permits);
 
   @Operation(value = "Returns how many permits are free.", reads = true)
@@ -53,5 +54,10 @@ public interface SemaphoreOperations extends HoldOperations {
   /** Releases one permit. */
   default Future<Void> release() {
     return release(1);
+  }
+
+  /** As {@link #lease(long, long, Wait)}. */
+  default Future<Optional<Grant>> lease(long permits, Duration lease, Wait wait) {
+    return lease(permits, lease.toMillis(), wait);
   }
 }

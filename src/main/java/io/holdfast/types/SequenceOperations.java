@@ -28,11 +28,11 @@ public interface SequenceOperations<V> {
   Future<Void> insert(Value index, V item);
 
   @Operation(value = "Removes and returns the item at the index, by default the last. Fails with IndexError if there "
-      + "is no such index.", python = "pop")
+      + "is no such index.", python = "pop", shrinks = true)
   Future<V> pop(@Default("-1") Value index);
 
   @Operation(value = "Removes the first item that equals this one. Fails with ValueError if there is none.",
-      python = "remove")
+      python = "remove", shrinks = true)
   Future<Void> remove(V item);
 
   @Operation(value = "Returns the index of the first item that equals this one, from start up to but not including "
@@ -45,7 +45,7 @@ public interface SequenceOperations<V> {
   @Operation(value = "Reverses the order of the items.", python = "reverse")
   Future<Void> reverse();
 
-  @Operation(value = "Removes all items.", python = "clear")
+  @Operation(value = "Removes all items.", python = "clear", shrinks = true)
   Future<Void> clear();
 
   @Operation(value = "Returns the number of items.", reads = true, python = "__len__")
@@ -63,7 +63,7 @@ public interface SequenceOperations<V> {
   Future<Void> set(Value index, V item);
 
   @Operation(value = "Removes the item at the index. Fails with IndexError if there is no such index.",
-      python = "__delitem__")
+      python = "__delitem__", shrinks = true)
   Future<Void> delete(Value index);
 
   @Operation(value = "Returns the items of the slice start:stop:step, as a list. Use it to read many items in pages.",
@@ -75,7 +75,7 @@ public interface SequenceOperations<V> {
       + "takes.", python = "__setitem__", grows = true)
   Future<Void> setSlice(Value start, Value stop, Value step, Iterable<? extends V> items);
 
-  @Operation(value = "Removes the slice start:stop:step.", python = "__delitem__")
+  @Operation(value = "Removes the slice start:stop:step.", python = "__delitem__", shrinks = true)
   Future<Void> deleteSlice(@Default("null") Value start, @Default("null") Value stop, @Default("null") Value step);
 
   @Operation(value = "Returns the items repeated this many times, as a list; an empty one for 0 or less. Does not "

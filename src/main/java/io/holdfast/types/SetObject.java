@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A set. Its operations return copies, because the reply is written later and perhaps on another thread. */
@@ -416,22 +415,26 @@ final class SetObject extends Nestable<SetObject.SetFact> implements SharedSet<V
   }
 
   @Override
-  protected BooleanSupplier putBack(SetFact fact) {
-    if (!(fact instanceof LastRemoved)) {
-      return null;
+  protected SetFact removal(SetFact fact) {
+    return fact instanceof LastRemoved ? new Added(entries.key(entries.last())) : null;
+  }
+
+  @Override
+  protected boolean takeBack(SetFact removal) {
+    if (entries.find(((Added) removal).member()) < 0) { // else somebody has added it again
+      commit(removal);
     }
-    Value member = entries.key(entries.last());
-    return () -> {
-      if (entries.find(member) < 0) { // else somebody has added it again
-        commit(new Added(member));
-      }
-      return true;
-    };
+    return true;
   }
 
   @Override
   protected Stream<SetFact> snapshot() {
     return entries.keys().stream().map(Added::new);
+  }
+
+  @Override
+  protected long itemCount() {
+    return entries.size();
   }
 
   @Override

@@ -16,7 +16,8 @@ public interface SharedBarrier {
   @Operation(value = "Waits until all parties wait. Returns the order of arrival, 0 to parties - 1, different for each "
       + "party. If the wait ends first, this caller breaks the barrier. Without a wait the barrier's timeout_ms "
       + "counts. Fails with BrokenBarrierError if the barrier is broken, or is broken or reset meanwhile, and with "
-      + "Denied for callers without a session. Each caller counts once, even if its call is repeated.", python = "wait")
+      + "Denied for callers without a session. Each caller counts once, even if its call is repeated.", python = "wait",
+      formerly = "wait")
   Future<Integer> await(Wait wait);
 
   @Operation(value = "Makes the barrier usable again and empty. Callers that wait fail with BrokenBarrierError.",
@@ -40,5 +41,11 @@ public interface SharedBarrier {
   /** Waits for the other parties, as long as the barrier's {@code timeout_ms} allows. */
   default Future<Integer> await() {
     return await(Wait.forever());
+  }
+
+  /** @deprecated Use {@link #await(Wait)}. */
+  @Deprecated
+  default Future<Integer> wait(Wait wait) {
+    return await(wait);
   }
 }

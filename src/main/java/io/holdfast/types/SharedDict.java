@@ -46,7 +46,7 @@ public interface SharedDict<K, V> extends PathOperations {
       + "not expire any more.", python = "__setitem__", grows = true)
   Future<Void> set(K key, V value);
 
-  @Operation(value = "Removes the key. Fails with KeyError if it is missing.", python = "__delitem__")
+  @Operation(value = "Removes the key. Fails with KeyError if it is missing.", python = "__delitem__", shrinks = true)
   Future<Void> delete(K key);
 
   @Operation(value = "Returns true if the dict has the key.", reads = true, python = "__contains__")
@@ -56,15 +56,15 @@ public interface SharedDict<K, V> extends PathOperations {
   Future<Integer> length();
 
   @Operation(value = "Removes the key and returns its value. Fails with KeyError if the key is missing; use pop_or for "
-      + "a default.", python = "pop")
+      + "a default.", python = "pop", shrinks = true)
   Future<V> pop(K key);
 
   @Operation(value = "Removes the key and returns its value, or returns the default if the key is missing. This is "
-      + "Python's pop with two arguments; null is a default like any other.", python = "pop")
+      + "Python's pop with two arguments; null is a default like any other.", python = "pop", shrinks = true)
   Future<V> popOr(K key, V defaultValue);
 
   @Operation(value = "Removes the newest entry and returns it as a tuple of key and value. Fails with KeyError if the "
-      + "dict is empty.", python = "popitem")
+      + "dict is empty.", python = "popitem", shrinks = true)
   Future<TupleValue> popitem();
 
   @Operation(value = "Returns the value of the key. If the key is missing, sets it to the default first.",
@@ -89,7 +89,7 @@ public interface SharedDict<K, V> extends PathOperations {
   @Operation(value = "Returns the keys, newest first.", reads = true, python = "__reversed__")
   Future<List<K>> reversed();
 
-  @Operation(value = "Removes all entries.", python = "clear")
+  @Operation(value = "Removes all entries.", python = "clear", shrinks = true)
   Future<Void> clear();
 
   @Operation(value = "Returns the whole dict.", reads = true, python = "copy")
@@ -132,7 +132,7 @@ public interface SharedDict<K, V> extends PathOperations {
       + "entry expires when it would have. To expect a missing key, use put_if_absent.", grows = true)
   Future<Boolean> compareAndSet(K key, V expected, V value);
 
-  @Operation("Removes the key if its value equals the expected one. Returns true if it did.")
+  @Operation(value = "Removes the key if its value equals the expected one. Returns true if it did.", shrinks = true)
   Future<Boolean> removeIf(K key, V expected);
 
   @Operation(value = "Adds to the value of the key, or to the initial value if the key is missing. Returns the sum: a "
@@ -148,7 +148,7 @@ public interface SharedDict<K, V> extends PathOperations {
       + "milliseconds; without, they do not expire. Fails with TypeError if a key is not hashable.", grows = true)
   Future<Void> putMany(Map<K, V> entries, @Default("null") Optional<Long> ttlMs);
 
-  @Operation("Removes these keys, at most 10,000. Returns how many there were.")
+  @Operation(value = "Removes these keys, at most 10,000. Returns how many there were.", shrinks = true)
   Future<Integer> removeMany(Iterable<? extends K> keys);
 
   @Operation(value = "Returns entries from this offset on, up to most, as tuples of key and value; an empty list after "
@@ -177,6 +177,11 @@ public interface SharedDict<K, V> extends PathOperations {
   /** Sets the value of the key for this time, and returns the previous one. */
   default Future<V> put(K key, V value, Duration ttl) {
     return put(key, value, Optional.of(ttl.toMillis()));
+  }
+
+  /** Sets all entries for this time. */
+  default Future<Void> putMany(Map<K, V> entries, Duration ttl) {
+    return putMany(entries, Optional.of(ttl.toMillis()));
   }
 
   /** Sets the value of the key for this time if the key is missing. */

@@ -22,11 +22,17 @@ public interface SharedEvent {
   Future<Boolean> isSet();
 
   @Operation(value = "Waits until the flag is set. Returns true then, false if the wait ends first.",
-      reads = true, python = "wait")
+      reads = true, python = "wait", formerly = "wait")
   Future<Boolean> await(Wait wait);
 
   /** Waits until the flag is set, as long as it takes. */
   default Future<Boolean> await() {
     return await(Wait.forever());
+  }
+
+  /** @deprecated Use {@link #await(Wait)}. */
+  @Deprecated
+  default Future<Boolean> wait(Wait wait) {
+    return await(wait);
   }
 }

@@ -17,7 +17,8 @@ public interface SharedLatch {
   @Operation(value = "Returns what is left to count.", reads = true)
   Future<Long> count();
 
-  @Operation(value = "Waits until the count is zero. Returns true then, false if the wait ends first.", reads = true)
+  @Operation(value = "Waits until the count is zero. Returns true then, false if the wait ends first.", reads = true,
+      formerly = "wait")
   Future<Boolean> await(Wait wait);
 
   /** Counts down by one. */
@@ -28,5 +29,11 @@ public interface SharedLatch {
   /** Waits until the count is zero, as long as it takes. */
   default Future<Boolean> await() {
     return await(Wait.forever());
+  }
+
+  /** @deprecated Use {@link #await(Wait)}. */
+  @Deprecated
+  default Future<Boolean> wait(Wait wait) {
+    return await(wait);
   }
 }

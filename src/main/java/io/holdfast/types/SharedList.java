@@ -45,7 +45,7 @@ public interface SharedList<V> extends SequenceOperations<V>, PathOperations {
       + "10,000. Returns the new length. Fails with IndexError for an index after the end.", grows = true)
   Future<Integer> setRange(Value start, Iterable<? extends V> items);
 
-  @Operation("Keeps the slice start:stop and removes all other items. Returns the new length.")
+  @Operation(value = "Keeps the slice start:stop and removes all other items. Returns the new length.", shrinks = true)
   Future<Integer> trim(@Default("null") Value start, @Default("null") Value stop);
 
   default Future<Void> sort() {

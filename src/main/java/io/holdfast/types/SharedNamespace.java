@@ -25,7 +25,7 @@ public interface SharedNamespace {
   Future<Void> set(Value name, Value value);
 
   @Operation(value = "Removes the attribute. Fails with AttributeError if there is no such attribute.",
-      python = "__delattr__")
+      python = "__delattr__", shrinks = true)
   Future<Void> delete(Value name);
 
   @Operation(value = "Returns true if there is such an attribute.", reads = true)

@@ -5,7 +5,9 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,6 +38,9 @@ public interface SharedQueue<V> {
   /** The longest lease, in milliseconds: 30 days. It can be extended any number of times. */
   long LONGEST_LEASE_MS = 30L * 24 * 60 * 60 * 1000;
 
+  /** The longest key of an item, in characters. */
+  int LONGEST_KEY = 1_000;
+
   /** The longest delay of an item, in milliseconds: 365 days. */
   long LONGEST_DELAY_MS = 365L * 24 * 60 * 60 * 1000;
 
@@ -56,23 +61,36 @@ public interface SharedQueue<V> {
       + "at most maxsize; more fail with TooLarge. Otherwise as put.", grows = true)
   Future<Void> putMany(List<V> items, Wait wait, @Default("0") long delayMs);
 
+  @Operation(value = "Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. "
+      + "Returns true if it was added. With keep_key_ms, up to 365 days, the key stays taken for this time after the "
+      + "item was taken for good or acknowledged. A dead letter does not keep others with its key out. The key has at "
+      + "most 1,000 characters. Otherwise as put.", grows = true)
+  Future<Boolean> putUnique(V item, String key, Wait wait, @Default("0") long delayMs, @Default("0") long keepKeyMs);
+
+  @Operation(value = "Adds items, each with the key at the same place of keys, except those whose key is taken. Waits "
+      + "until all fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique.",
+      grows = true)
+  Future<List<String>> putManyUnique(List<V> items, List<String> keys, Wait wait, @Default("0") long delayMs,
+      @Default("0") long keepKeyMs);
+
   // ---------------------------------------------------------------- take
 
   @Operation(value = "Removes and returns the next item. Waits while there is none. Fails with Empty if the wait ends "
-      + "first, and with ShutDown once the queue is shut down and has no items left.", python = "get")
+      + "first, and with ShutDown once the queue is shut down and has no items left.", python = "get", shrinks = true)
   Future<V> get(Wait wait);
 
   @Operation(value = "Removes and returns the next item without waiting. Fails with Empty if there is none, and with "
-      + "ShutDown as get does.", python = "get_nowait")
+      + "ShutDown as get does.", python = "get_nowait", shrinks = true)
   Future<V> getNowait();
 
-  @Operation("Removes and returns the next items, up to most. Waits while there is none, but not for more than there "
-      + "are. Returns at most 10,000, and fewer if they are large, so that the answer fits a frame. Fails as get does.")
+  @Operation(value = "Removes and returns the next items, up to most. Waits while there is none, but not for more than "
+      + "there are. Returns at most 10,000, and fewer if they are large, so that the answer fits a frame. Fails as get "
+      + "does.", shrinks = true)
   Future<List<V>> getMany(@Default("100") int most, Wait wait);
 
-  @Operation("Removes and returns the next items without waiting, up to most; an empty list if there is none, even if "
-      + "the queue is shut down. Returns at most 10,000, and fewer if they are large: repeat until the list is empty. "
-      + "Leased and delayed items stay.")
+  @Operation(value = "Removes and returns the next items without waiting, up to most; an empty list if there is none, "
+      + "even if the queue is shut down. Returns at most 10,000, and fewer if they are large: repeat until the list is "
+      + "empty. Leased and delayed items stay.", shrinks = true)
   Future<List<V>> drain(@Default("10000") int most);
 
   // ---------------------------------------------------------------- leases
@@ -89,12 +107,13 @@ public interface SharedQueue<V> {
       + "but not for more than there are. Returns at most 10,000, and fewer if they are large. Otherwise as lease.")
   Future<List<Delivery<V>>> leaseMany(@Default("100") int most, @Default("30000") long leaseMs, Wait wait);
 
-  @Operation("Removes a leased item for good. Fails with NotOwner if another session leased the item, or if it was "
-      + "acknowledged or went back to the queue.")
+  @Operation(value = "Removes a leased item for good. Fails with NotOwner if another session leased the item, or if it "
+      + "was acknowledged or went back to the queue.", shrinks = true)
   Future<Void> acknowledge(long id);
 
-  @Operation("Removes leased items for good, at most 10,000 at once. Returns the ids that were not the caller's any "
-      + "more: leased by another session, already acknowledged, or gone back to the queue.")
+  @Operation(value = "Removes leased items for good, at most 10,000 at once. Returns the ids that were not the "
+      + "caller's any more: leased by another session, already acknowledged, or gone back to the queue.",
+      shrinks = true)
   Future<List<Long>> acknowledgeMany(List<Long> ids);
 
   @Operation("Puts a leased item back at the front, or after delay_ms where an item put at that moment would be. Fails "
@@ -104,6 +123,11 @@ public interface SharedQueue<V> {
   @Operation("Sets the lease of an item to end lease_ms from now. Fails with NotOwner if another session leased the "
       + "item, or if it was acknowledged or went back to the queue.")
   Future<Void> extend(long id, @Default("30000") long leaseMs);
+
+  @Operation(value = "Returns the W3C trace context of the call that put a leased item, so that its work can be part "
+      + "of that trace: traceparent, and perhaps tracestate. It is empty if that call had none, or the lease is over. "
+      + "The queue remembers the contexts of its latest 10,000 traced items, in memory.", reads = true)
+  Future<Map<String, String>> traceOf(long id);
 
   // ---------------------------------------------------------------- dead letters
 
@@ -115,20 +139,26 @@ public interface SharedQueue<V> {
   @Operation(value = "Returns the number of dead letters.", reads = true)
   Future<Integer> deadLetterCount();
 
-  @Operation("Removes and returns the dead letter with this id, or the oldest if id is null. Fails with Empty if there "
-      + "are no dead letters, and with KeyError if none has this id.")
+  @Operation(value = "Removes and returns the dead letter with this id, or the oldest if id is null. Fails with Empty "
+      + "if there are no dead letters, and with KeyError if none has this id.", shrinks = true)
   Future<DeadLetter<V>> takeDeadLetter(@Default("null") Optional<Long> id);
 
+  @Operation("Moves the next item to the dead letters without returning it, so that an item that its readers cannot "
+      + "open does not stay in their way. Returns false if there is none. Fails with Denied for callers without a "
+      + "session.")
+  Future<Boolean> setAside();
+
   @Operation(value = "Puts a dead letter back into the queue as a new item that was never delivered. Fails with "
-      + "KeyError if none has this id, and otherwise as put_nowait does.", grows = true)
+      + "KeyError if none has this id, ValueError if its key is taken again, and otherwise as put_nowait "
+      + "does.", grows = true)
   Future<Void> requeueDeadLetter(long id);
 
   @Operation(value = "Puts the oldest dead letters back into the queue, up to most and as many as there is room for. "
-      + "Returns how many. Those that a priority queue cannot order with its items stay. Fails with ShutDown once the "
-      + "queue is shut down.", grows = true)
+      + "Returns how many. Those whose key is taken again stay, and those that a priority queue cannot order with "
+      + "its items. Fails with ShutDown once the queue is shut down.", grows = true)
   Future<Integer> requeueDeadLetters(@Default("10000") int most);
 
-  @Operation("Removes all dead letters and returns how many there were.")
+  @Operation(value = "Removes all dead letters and returns how many there were.", shrinks = true)
   Future<Integer> clearDeadLetters();
 
   // ---------------------------------------------------------------- the whole queue
@@ -157,13 +187,13 @@ public interface SharedQueue<V> {
       + "without maxsize.", reads = true, python = "full")
   Future<Boolean> full();
 
-  @Operation("Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and dead "
-      + "letters stay.")
+  @Operation(value = "Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and "
+      + "dead letters stay.", shrinks = true)
   Future<Integer> clear();
 
   @Operation(value = "Marks one item that was taken as done, for join. Acknowledging a leased item does this too, and "
       + "so do clear, a dead letter and a shutdown for the items they remove. Fails with ValueError if every item put "
-      + "is already done.", python = "task_done")
+      + "is already done.", python = "task_done", shrinks = true)
   Future<Void> taskDone();
 
   @Operation(value = "Waits until every item that was ever put is done. Returns true then, false if the wait ends "
@@ -184,6 +214,11 @@ public interface SharedQueue<V> {
   /** Adds an item without a delay. */
   default Future<Void> put(V item, Wait wait) {
     return put(item, wait, 0);
+  }
+
+  /** Adds an item unless the queue has one with an equal key, waiting as long as it takes until it fits. */
+  default Future<Boolean> putUnique(V item, String key) {
+    return putUnique(item, key, Wait.forever(), 0, 0);
   }
 
   /** Adds items without a delay, waiting as long as it takes until all fit. */
@@ -224,5 +259,46 @@ public interface SharedQueue<V> {
   /** Shuts the queue down. The items that it holds can still be taken. */
   default Future<Void> shutdown() {
     return shutdown(false);
+  }
+
+  /** As {@link #put(Object, Wait, long)}. */
+  default Future<Void> put(V item, Wait wait, Duration delay) {
+    return put(item, wait, delay.toMillis());
+  }
+
+  /** As {@link #putMany(List, Wait, long)}. */
+  default Future<Void> putMany(List<V> items, Wait wait, Duration delay) {
+    return putMany(items, wait, delay.toMillis());
+  }
+
+  /** As {@link #putUnique(Object, String, Wait, long, long)}. */
+  default Future<Boolean> putUnique(V item, String key, Wait wait, Duration delay, Duration keepKey) {
+    return putUnique(item, key, wait, delay.toMillis(), keepKey.toMillis());
+  }
+
+  /** As {@link #putManyUnique(List, List, Wait, long, long)}. */
+  default Future<List<String>> putManyUnique(List<V> items, List<String> keys, Wait wait, Duration delay,
+      Duration keepKey) {
+    return putManyUnique(items, keys, wait, delay.toMillis(), keepKey.toMillis());
+  }
+
+  /** As {@link #lease(long, Wait)}. */
+  default Future<Delivery<V>> lease(Duration lease, Wait wait) {
+    return lease(lease.toMillis(), wait);
+  }
+
+  /** As {@link #leaseMany(int, long, Wait)}. */
+  default Future<List<Delivery<V>>> leaseMany(int most, Duration lease, Wait wait) {
+    return leaseMany(most, lease.toMillis(), wait);
+  }
+
+  /** As {@link #release(long, long)}. */
+  default Future<Void> release(long id, Duration delay) {
+    return release(id, delay.toMillis());
+  }
+
+  /** As {@link #extend(long, long)}. */
+  default Future<Void> extend(long id, Duration lease) {
+    return extend(id, lease.toMillis());
   }
 }

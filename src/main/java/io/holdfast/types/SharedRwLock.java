@@ -5,6 +5,7 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,7 @@ import java.util.Optional;
     + "writers do not starve. It is reentrant and belongs to one holder of one session; it is released when the "
     + "session ends. The writer may read too, and a reader that is the only holder may become the writer. At most "
     + "100,000 holders at the same time; one more fails with TooLarge.")
-public interface SharedRwLock extends HoldOperations {
+public interface SharedRwLock extends HoldOperations, FormerRwLock {
 
   @Operation("Acquires the lock for reading and holds it until it is released or the session ends. Waits while "
       + "somebody writes or a writer waits; a caller that holds the lock already gets it at once. Returns true once "
@@ -46,10 +47,12 @@ public interface SharedRwLock extends HoldOperations {
       + "lease_read.")
   Future<Optional<Grant>> leaseWrite(@Default("30000") long leaseMs, Wait wait);
 
-  @Operation("Releases one level of reading. Fails with NotOwner if the caller does not read or has lost the lock.")
+  @Operation(value = "Releases one level of reading. Fails with NotOwner if the caller does not read or has lost the "
+      + "lock.", shrinks = true)
   Future<Void> releaseRead();
 
-  @Operation("Releases one level of writing. Fails with NotOwner if the caller does not write or has lost the lock.")
+  @Operation(value = "Releases one level of writing. Fails with NotOwner if the caller does not write or has lost the "
+      + "lock.", shrinks = true)
   Future<Void> releaseWrite();
 
   @Operation("Turns one level of writing into one of reading, in one step: no other writer can come between. The token "
@@ -70,5 +73,15 @@ public interface SharedRwLock extends HoldOperations {
   /** Acquires the lock for writing, waiting as long as it takes. */
   default Future<Boolean> acquireWrite() {
     return acquireWrite(Wait.forever());
+  }
+
+  /** As {@link #leaseRead(long, Wait)}. */
+  default Future<Optional<Grant>> leaseRead(Duration lease, Wait wait) {
+    return leaseRead(lease.toMillis(), wait);
+  }
+
+  /** As {@link #leaseWrite(long, Wait)}. */
+  default Future<Optional<Grant>> leaseWrite(Duration lease, Wait wait) {
+    return leaseWrite(lease.toMillis(), wait);
   }
 }

@@ -31,19 +31,21 @@ public interface SharedSet<V> {
   @Operation(value = "Adds a member. Returns true if the set did not have it.", grows = true)
   Future<Boolean> addIfAbsent(V member);
 
-  @Operation(value = "Removes the member if the set has it.", python = "discard")
+  @Operation(value = "Removes the member if the set has it.", python = "discard", shrinks = true)
   Future<Void> discard(V member);
 
-  @Operation("Removes the member if the set has it. Returns true if it did.")
+  @Operation(value = "Removes the member if the set has it. Returns true if it did.", shrinks = true)
   Future<Boolean> removeIfPresent(V member);
 
-  @Operation(value = "Removes the member. Fails with KeyError if the set does not have it.", python = "remove")
+  @Operation(value = "Removes the member. Fails with KeyError if the set does not have it.", python = "remove",
+      shrinks = true)
   Future<Void> remove(V member);
 
-  @Operation(value = "Removes and returns the newest member. Fails with KeyError if the set is empty.", python = "pop")
+  @Operation(value = "Removes and returns the newest member. Fails with KeyError if the set is empty.", python = "pop",
+      shrinks = true)
   Future<V> pop();
 
-  @Operation(value = "Removes all members.", python = "clear")
+  @Operation(value = "Removes all members.", python = "clear", shrinks = true)
   Future<Void> clear();
 
   @Operation(value = "Returns true if the set has the member. A set is looked up as a frozenset.",

@@ -233,6 +233,11 @@ final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements 
   }
 
   @Override
+  protected long itemCount() {
+    return log.size();
+  }
+
+  @Override
   protected void describe(BiConsumer<String, Value> details) {
     details.accept("messages", Value.of(log.size()));
     details.accept("bytes", Value.of(log.weight()));

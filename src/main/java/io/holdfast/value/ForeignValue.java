@@ -1,5 +1,6 @@
 package io.holdfast.value;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -87,9 +88,21 @@ public final class ForeignValue implements Value {
     return other == this || other instanceof Value value && PythonData.areEqual(this, value);
   }
 
-  /** Whether language, type and parts are the same. */
+  /**
+   * Whether language, type and parts are the same. Seals are not compared: they say who made the value, not what it is.
+   */
   boolean hasPartsOf(ForeignValue other) {
-    return language.equals(other.language) && type.equals(other.type) && parts.equals(other.parts);
+    if (!language.equals(other.language) || !type.equals(other.type)) {
+      return false;
+    }
+    List<Value> items = PythonInstance.parts(this);
+    List<Value> others = items == null ? null : PythonInstance.parts(other);
+    return others == null ? parts.equals(other.parts)
+        : PythonInstance.word(items).equals(PythonInstance.word(others)) && rest(items).equals(rest(others));
+  }
+
+  private static List<Value> rest(List<Value> items) {
+    return items.subList(1, items.size());
   }
 
   @Override
@@ -98,7 +111,9 @@ public final class ForeignValue implements Value {
   }
 
   int hashOfParts() {
-    return Hashing.hash((long) Hashing.hash(type) << 32 ^ parts.hashCode());
+    List<Value> items = PythonInstance.parts(this);
+    return Hashing.hash((long) Hashing.hash(type) << 32
+        ^ (items == null ? parts.hashCode() : PythonInstance.word(items).hashCode() + Hashing.hash(rest(items))));
   }
 
   @Override

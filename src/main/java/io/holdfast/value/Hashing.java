@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides which values may be dict keys and set members, as Python does, and computes hash codes.
@@ -16,6 +17,7 @@ import java.util.Map;
  * choose keys that collide, and turn every lookup into a scan. So hash codes differ between two runs, and nothing may
  * be ordered by them.
  */
+@ApiStatus.Internal
 public final class Hashing {
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long SECRET;

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What Python's {@code for} finds in a value. Nothing of a program's own is called for it. */
+@ApiStatus.Internal
 public final class Iteration {
   /** The most items that a range or an iterator gives where they are kept. */
   public static final int LONGEST_KEPT = 10_000_000;

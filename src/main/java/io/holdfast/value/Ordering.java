@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Compares values as Python does: numbers with numbers, text with text, bytes with bytes, sequences item by item. */
+@ApiStatus.Internal
 public final class Ordering {
   /**
    * The order for sorting. Unlike in Python, nan comes after every other number, because Java's sort needs a total

@@ -6,8 +6,10 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A Python {@code array.array}, read from its pickled parts: a typecode, and its items or their bytes in memory. */
+@ApiStatus.Internal
 public final class PythonArray {
   static final String CLASS = "array.array";
   private static final String RECONSTRUCTOR = "array._array_reconstructor";

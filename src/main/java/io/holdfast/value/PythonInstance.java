@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How an instance that only Python understands was pickled: a class or function of a module, the arguments of the call
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param arguments of the call
  * @param steps each a pair of a word and what it takes: {@code ("append", [item, …])}
  */
+@ApiStatus.Internal
 public record PythonInstance(String name, boolean isNew, List<Value> arguments, List<Value> steps) {
   private static final String PYTHON = "python";
   private static final Value CALL = new StringValue("call");
@@ -56,14 +58,16 @@ public record PythonInstance(String name, boolean isNew, List<Value> arguments, 
         ? module.value().equals("builtins") ? name.value() : module.value() + "." + name.value() : null;
   }
 
-  private static List<Value> parts(Value value) {
+  /** The list of parts that a value of Python has; null when it has none, or an empty one. */
+  static List<Value> parts(Value value) {
     return value instanceof ForeignValue foreign && foreign.language().equals(PYTHON)
         && foreign.parts() instanceof ListValue list && !list.items().isEmpty() ? list.items() : null;
   }
 
   /** What the parts begin with, a seal beside it or not. */
-  private static Value word(List<Value> parts) {
-    return parts.get(0) instanceof TupleValue head && !head.items().isEmpty() ? head.items().get(0) : parts.get(0);
+  static Value word(List<Value> parts) {
+    return parts.get(0) instanceof TupleValue head && head.items().size() == 2
+        && head.items().get(1) instanceof BytesValue ? head.items().get(0) : parts.get(0);
   }
 
   /** Whether that class or function makes it of so many arguments, and nothing fills it afterwards. */

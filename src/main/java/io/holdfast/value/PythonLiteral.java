@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Python's classes that hold nothing but data, spelled as text: {@code Decimal}, {@code date}, {@code time},
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  * <p>The texts are those of Java: {@code 12.50}, {@code 2026-01-31}, {@code 12:00}, {@code PT1M30S}. They may be finer
  * than Python's microseconds: Python does not see the rest.
  */
+@ApiStatus.Internal
 public final class PythonLiteral {
   private static final String DECIMAL = "decimal.Decimal";
   private static final String DATE = "datetime.date";

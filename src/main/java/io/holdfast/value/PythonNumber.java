@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The number that a value of one of Python's number classes is: {@code Decimal}, {@code Fraction}, {@code complex}, a
@@ -15,6 +16,7 @@ import java.util.Objects;
  * <p>A number of more than 400 digits is compared by its parts instead: twelve characters can name one that takes
  * gigabytes to write out.
  */
+@ApiStatus.Internal
 public final class PythonNumber {
   private static final int MOST_DIGITS = 400;
   private static final int MOST_BITS = 1329; // of as many digits

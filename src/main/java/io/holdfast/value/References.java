@@ -3,8 +3,10 @@ package io.holdfast.value;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Finds the references to objects in a value, at any depth. */
+@ApiStatus.Internal
 public final class References {
   private References() {
   }

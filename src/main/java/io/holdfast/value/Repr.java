@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes a value as Python's {@code repr} does, character for character. The Unicode version of this JDK decides which
@@ -13,6 +14,7 @@ import java.util.Map;
  *
  * <p>Values may be nested to any depth; the length of the result is bounded.
  */
+@ApiStatus.Internal
 public final class Repr {
   /** The longest result of {@link #of(Value)}, in characters. */
   public static final int MAX_LENGTH = 1 << 20;

@@ -34,4 +34,29 @@ final class StrictUtf8Factory extends JsonFactory {
     }
     return createParser(text);
   }
+
+  /** Python's text may have half of a surrogate pair. Jackson refuses its escape in a name, but takes the character. */
+  @Override
+  public JsonParser createParser(String json) throws IOException {
+    return super.createParser(withoutEscapedSurrogates(json));
+  }
+
+  private static String withoutEscapedSurrogates(String json) {
+    StringBuilder text = null;
+    int copied = 0;
+    for (int at = json.indexOf('\\'); at >= 0; at = json.indexOf('\\', at + 2)) {
+      if (isEscapedSurrogate(json, at)) {
+        text = text == null ? new StringBuilder(json.length()) : text;
+        text.append(json, copied, at).append((char) Integer.parseInt(json, at + 2, at + 6, 16));
+        copied = at + 6;
+      }
+    }
+    return text == null ? json : text.append(json, copied, json.length()).toString();
+  }
+
+  private static boolean isEscapedSurrogate(String json, int at) {
+    return at + 6 <= json.length() && json.charAt(at + 1) == 'u' && Character.digit(json.charAt(at + 2), 16) == 0xd
+        && Character.digit(json.charAt(at + 3), 16) >= 8 && Character.digit(json.charAt(at + 4), 16) >= 0
+        && Character.digit(json.charAt(at + 5), 16) >= 0;
+  }
 }

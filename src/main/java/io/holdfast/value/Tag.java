@@ -150,7 +150,7 @@ enum Tag {
     }
     if (this == FOREIGN && three && fields.get("language") instanceof StringValue language
         && fields.get("type") instanceof StringValue type && fields.get("parts") != null) {
-      return new ForeignValue(language.value(), type.value(), fields.get("parts"));
+      return EarlierLiteral.converted(new ForeignValue(language.value(), type.value(), fields.get("parts")));
     }
     throw cannotTake(fields.isEmpty() ? "an empty object" : "one with " + shownFields(fields));
   }

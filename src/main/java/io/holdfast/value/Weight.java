@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Estimates the bytes that a value takes when it is written, as a measure of the work that it causes. Parts that are
  * shared in memory count each time they are reached, because they are compared and written each time.
  */
+@ApiStatus.Internal
 public final class Weight {
   private static final long SCALAR = 8;
 

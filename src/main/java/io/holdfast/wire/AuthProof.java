@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The proofs of the handshake: HMAC-SHA-256 over a label, the server's challenge and the client's nonce.
@@ -13,6 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
  * nonce have a fixed length, so different inputs never become the same bytes. Every attempt has a new challenge, so a
  * recorded proof is useless.
  */
+@ApiStatus.Internal
 public final class AuthProof {
   /** Length of the server's challenge and of the client's nonce, in bytes. */
   public static final int CHALLENGE_BYTES = 32;

@@ -10,6 +10,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
 import io.holdfast.model.Origin;
+import io.holdfast.model.TraceContext;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -22,13 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The JSON body of a call: on the bridge, on the event bus and between nodes.
  *
  * <pre>{"op": "put", "args": {"item": 1, "wait": 0}, "timeout": 5000,
  *  "session": "…", "holder": "…", "call": 7, "floor": 5, "open": [3], "incarnation": 3,
- *  "guard": {"lock": "…", "token": 9}}</pre>
+ *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…"}</pre>
  *
  * <p>Only {@code op} is required; null means left out, and unknown fields are ignored. {@code args} is an object by
  * name or an array by position; {@code timeout} is in milliseconds. To add a field, add it to {@link #SETTERS} and to
@@ -37,6 +39,7 @@ import java.util.function.BiConsumer;
  * <p>One instance can read many calls, one after another. Its fields are public for the bridge, which fills in those of
  * simple calls without a JSON parser. Not thread-safe.
  */
+@ApiStatus.Internal
 public final class CallFields {
   private static final long LONGEST_TIMEOUT_MS = 1L << 40;
   private static final String[] NO_NAMES = {};
@@ -51,7 +54,9 @@ public final class CallFields {
       Map.entry("timeout", (call, value) -> call.timeoutMs = count("timeout", value, Call.NO_DEADLINE)),
       Map.entry("holder", (call, value) -> call.holder = value == NoneValue.NONE ? "" : text("holder", value)),
       Map.entry("session", (call, value) -> call.session = text("session", value)),
-      Map.entry("guard", (call, value) -> call.guard = guard(value)));
+      Map.entry("guard", (call, value) -> call.guard = guard(value)),
+      Map.entry(TraceContext.PARENT, (call, value) -> call.traceParent = header(value)),
+      Map.entry(TraceContext.STATE, (call, value) -> call.traceState = header(value)));
 
   private static final byte[] OPERATION = Json.ascii("{\"op\":");
   private static final byte[] ARGUMENTS = Json.ascii(",\"args\":");
@@ -81,6 +86,10 @@ public final class CallFields {
   public Guard guard;
   /** Null when there is none. It is no field of the body: clients do not send it. */
   public Origin origin;
+  /** Null when there is none. */
+  public String traceParent;
+  /** Null when there is none. */
+  public String traceState;
 
   public CallFields() {
     clear();
@@ -99,6 +108,8 @@ public final class CallFields {
     session = null;
     guard = null;
     origin = null;
+    traceParent = null;
+    traceState = null;
   }
 
   /** As below, with the caller that the body names. */
@@ -119,7 +130,8 @@ public final class CallFields {
     }
     long deadlineMs = timeoutMs == Call.NO_DEADLINE ? Call.NO_DEADLINE
         : nowMs + Math.min(timeoutMs, LONGEST_TIMEOUT_MS);
-    return new CallData(new CallTarget(object, incarnation), operation, arguments, caller, deadlineMs, guard, origin);
+    return new CallData(new CallTarget(object, incarnation), operation, arguments, caller, deadlineMs, guard, origin,
+        TraceContext.of(traceParent, traceState));
   }
 
   // ---------------------------------------------------------------- reading
@@ -180,6 +192,10 @@ public final class CallFields {
       return null;
     }
     throw new BadArguments("\"" + name + "\" must be text");
+  }
+
+  private static String header(Value value) {
+    return value instanceof StringValue text ? text.value() : null;
   }
 
   private static long count(String name, Value value, long absent) {
@@ -251,6 +267,9 @@ public final class CallFields {
     }
     if (call.target().incarnation() != CallTarget.ANY) {
       out.raw(INCARNATION).number(call.target().incarnation());
+    }
+    if (call.trace() != null) {
+      call.trace().headers().forEach((name, header) -> out.raw(',').text(name).raw(':').text(header));
     }
     if (call.guard() != null) {
       out.raw(GUARD).text(call.guard().lock()).raw(TOKEN).number(call.guard().token()).raw('}');

@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 
 /**
  * Counts the connections of an entrance, delays clients that show wrong keys, and limits what is logged about each
  * peer. Thread-safe.
  */
+@ApiStatus.Internal
 public final class ConnectionLimiter {
   private static final int MOST_PEERS = 10_000;
   private static final long LOG_WINDOW_MS = 60_000;
@@ -21,7 +23,7 @@ public final class ConnectionLimiter {
 
   private final Logger log;
   private final String setting;
-  private final int mostConnections;
+  private volatile int mostConnections;
   private final int mostStrangers;
   private final LongSupplier nowMs;
   private final AtomicInteger connections = new AtomicInteger();
@@ -53,6 +55,11 @@ public final class ConnectionLimiter {
     this.mostConnections = mostConnections;
     this.mostStrangers = mostStrangers;
     this.nowMs = nowMs;
+  }
+
+  /** Changes the limit. Connections above it stay. */
+  public void setMostConnections(int most) {
+    mostConnections = most;
   }
 
   /** Counts a new, unauthenticated connection. @return why it is refused, or null if it is accepted */

@@ -2,11 +2,13 @@ package io.holdfast.wire;
 
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Cuts a stream of bytes into frames: four bytes of length, big-endian, then that many bytes. It allocates memory for
  * bytes that have arrived, and for a whole large frame only after the sink has agreed. Not thread-safe.
  */
+@ApiStatus.Internal
 public final class FrameDecoder {
   /** What to do with a large frame. */
   public enum Verdict {

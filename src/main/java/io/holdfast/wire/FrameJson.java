@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.ValueJson;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the JSON of frames. A parser that caches field names comes first, because this nearly halves the work; if it
@@ -16,6 +16,7 @@ import java.io.IOException;
  * <p>The cache is shared and outlives the frame, so it holds only short names: clients can replace its content but not
  * make it grow.
  */
+@ApiStatus.Internal
 public final class FrameJson {
   private static final int LONGEST_REMEMBERED = 64;
 
@@ -48,10 +49,8 @@ public final class FrameJson {
     try (JsonParser in = REMEMBERING.createParser(bytes, offset, length)) {
       reader.read(in);
       return;
-    } catch (StreamConstraintsException e) {
-      // a name too long to be remembered, or another limit: the next parser tells
     } catch (IOException e) {
-      throw ValueJson.malformed(e);
+      // a name too long to be remembered, half of a surrogate pair in a name, or a mistake: the next parser tells
     }
     try (JsonParser in = ValueJson.FACTORY.createParser(bytes, offset, length)) {
       reader.read(in);

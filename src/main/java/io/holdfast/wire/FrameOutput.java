@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes frames, one after another, to be sent together. Small things are written by hand, the rest by Jackson. Not
@@ -28,6 +29,7 @@ import java.util.List;
  * <p>Long output is held in pieces: a value of several megabytes must still get out when the heap is nearly full, and
  * an array that grows would need a multiple of its size in one place.
  */
+@ApiStatus.Internal
 public final class FrameOutput extends OutputStream {
   private static final byte[] NOTHING = {};
   private static final int SMALLEST = 256;

@@ -1,8 +1,10 @@
 package io.holdfast.wire;
 
 import java.nio.charset.StandardCharsets;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Pieces of JSON that occur in frames, encoded once. */
+@ApiStatus.Internal
 public final class Json {
   public static final byte[] NULL = ascii("null");
   public static final byte[] TRUE = ascii("true");

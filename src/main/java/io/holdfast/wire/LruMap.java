@@ -2,8 +2,10 @@ package io.holdfast.wire;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A map that removes the entry unused for longest when it is full. Not thread-safe. */
+@ApiStatus.Internal
 public final class LruMap<K, V> extends LinkedHashMap<K, V> {
   private final int most;
 

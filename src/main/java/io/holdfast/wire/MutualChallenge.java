@@ -9,11 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The handshake of {@code multiprocessing.connection}, in which both sides prove that they have the key. The client
  * proves it first, so a stranger who connects gets no proof. Use one instance for each connection.
  */
+@ApiStatus.Internal
 public final class MutualChallenge {
   /** Random bytes behind the name of the digest. A challenge of 16 or 20 bytes would ask for MD5. */
   public static final int NONCE_BYTES = 40;

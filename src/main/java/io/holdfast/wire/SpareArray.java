@@ -1,11 +1,13 @@
 package io.holdfast.wire;
 
 import java.lang.ref.SoftReference;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A large array that the decoders of one event loop use one after another, because creating an array of ten megabytes
  * takes about as long as filling it. The garbage collector may drop it when memory is short. Not thread-safe.
  */
+@ApiStatus.Internal
 public final class SpareArray {
   /** Shorter messages come in at most a few reads. */
   private static final int SMALLEST = 1 << 20;

@@ -13,6 +13,7 @@ import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An error as a frame: the fields that every client of the event-bus bridge knows, then {@code error} with all details.
@@ -25,6 +26,7 @@ import java.util.List;
  *
  * An exception of a worker's code may also have {@code instance}, itself.
  */
+@ApiStatus.Internal
 public final class WireError {
   private static final byte[] ERR = Json.ascii("{\"type\":\"err\"");
   private static final byte[] ADDRESS = Json.ascii(",\"address\":");

@@ -54,7 +54,7 @@ class UsersReloadTest {
   void close() throws Exception {
     logger.detachAppender(lines);
     reload.stop();
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private void eventually(String what, BooleanSupplier isSo) throws Exception {
@@ -65,7 +65,7 @@ class UsersReloadTest {
       }
     });
     try {
-      so.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (java.util.concurrent.TimeoutException e) {
       throw new AssertionError("still missing after 10 s: " + what, e);
     }

@@ -155,6 +155,54 @@ class AccessTest extends BridgeUsers {
   }
 
   @Test
+  void aBatchOverSeveralObjectsNeedsThePermissionForEachCall() {
+    RawClient owner = client();
+    owner.create("queue", "jobs/1");
+    owner.create("counter", "seen/1");
+    owner.create("counter", "both");
+    RawClient ana = ana();
+    JsonObject look = callOf("seen/1", "get");
+    assertThat(call(ana, "", "batch", List.of(callOf("both", "add"), look, callOf("jobs/1", "put", "x"))))
+        .isEqualTo(new JsonArray().add(1).add(0).addNull());
+    for (JsonObject other : List.of(callOf("seen/1", "add"), callOf("jobs/1", "get"), callOf("hidden", "get"))) {
+      assertThat(failure(ana, "", "batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
+      assertThat(failure(ana, "both", "$batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
+    }
+    assertThat(failure(ana, "", "batch", List.of(callOf("both", "after"), look))).contains("plans calls");
+    assertThat(call(owner, "both", "get")).isEqualTo(1);
+  }
+
+  private static JsonObject callOf(String object, String operation, Object... arguments) {
+    return new JsonObject().put("object", object).put("op", operation).put("args", new JsonArray(List.of(arguments)));
+  }
+
+  @Test
+  void aUserPlansOnlyCallsThatTheyMayMake() {
+    users.replace(UsersFile.EMPTY.with(anaMay(permission("jobs/*", "queue", "put"), permission("plans", "", "*"))));
+    RawClient owner = client();
+    owner.create("queue", "jobs/1");
+    owner.create("schedule", "plans");
+    owner.create("queue", "hidden");
+    RawClient ana = ana();
+    assertThat(call(ana, "plans", "after", "fine", 0, planned("jobs/1", "put", "work"))).isEqualTo(true);
+    assertThat(call(owner, "jobs/1", "get", 10_000)).isEqualTo("work");
+    for (JsonObject other : List.of(planned("hidden", "put", 1), planned("jobs/1", "drop"),
+        planned("jobs/no", "put", 1), planned("plans", "$batch", List.of(callOf("hidden", "put", 1))),
+        planned("", "create", "queue", "jobs/3"),
+        planned("jobs/1", "batch", List.of(new JsonObject().put("op", "get"))),
+        planned("plans", "after", "x", 0, planned("hidden", "put", 1)))) {
+      assertThat(failure(ana, "plans", "after", "x", 0, other)).as("%s", other).matches("(Denied|NoSuchObject):.*");
+      assertThat(failure(ana, "plans", "batch", List.of(new JsonObject().put("op", "after")
+          .put("args", List.of("x", 0, other))))).as("a batch with %s", other).matches("(Denied|NoSuchObject):.*");
+    }
+    assertThat(call(owner, "plans", "size")).isEqualTo(0);
+  }
+
+  private static JsonObject planned(String object, String op, Object... args) {
+    return new JsonObject().put("object", object).put("op", op).put("args", new JsonArray(List.of(args)));
+  }
+
+  @Test
   void thePythonClientLogsInAsAUser() throws Exception {
     Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(found -> found.isAtLeast(9));
     assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");

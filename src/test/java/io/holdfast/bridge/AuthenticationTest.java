@@ -160,7 +160,7 @@ class AuthenticationTest extends BridgeHost {
         .doesNotContain(Arrays.toString(RawClient.KEY));
   }
 
-  private static JsonObject resume(RawClient client, String session, byte[] secret) {
+  static JsonObject resume(RawClient client, String session, byte[] secret) {
     byte[] challenge = client.challenge();
     return client.prove(new JsonObject().put("resume", new JsonObject().put("session", session)
         .put("proof", Base64.getEncoder().encodeToString(AuthProof.resume(secret, challenge, NONCE)))), challenge,

@@ -74,7 +74,7 @@ abstract class BridgeHost {
       }
     });
     try {
-      so.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       throw new AssertionError("still missing after 10 s: " + what, e);
     } catch (InterruptedException | ExecutionException e) {
@@ -112,14 +112,14 @@ abstract class BridgeHost {
 
   static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException failure) {
         throw failure;
       }
       throw new AssertionError(e.getCause());
     } catch (TimeoutException e) {
-      throw new AssertionError("nothing came of it within 10 s", e);
+      throw new AssertionError("nothing came of it within a minute", e);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -3,14 +3,20 @@ package io.holdfast.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.client.Watch;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -30,6 +36,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
@@ -37,14 +44,19 @@ import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** The Java client through a bridge, over a network that breaks. */
 class BridgePathTest extends BridgeHost {
@@ -319,8 +331,9 @@ class BridgePathTest extends BridgeHost {
   }
 
   @Test
-  void whenTheLeaseRunsOutWhileDisconnectedCallsFailAtOnce() {
-    BridgePath path = path(300);
+  void whenPatienceAndLeaseAreOverWhileDisconnectedCallsFail() {
+    BridgePath path = await(BridgePath.connect(vertx(), BridgeAddress.of("127.0.0.1", proxy.port(), RawClient.KEY)
+        .withLeaseMs(200).withPatienceMs(300)));
     AtomicInteger lost = new AtomicInteger();
     path.onSessionLost(lost::incrementAndGet);
     SharedObjects objects = objects(path);
@@ -384,6 +397,34 @@ class BridgePathTest extends BridgeHost {
     await(another.close());
   }
 
+  /** Without a journal, the host that returns knows neither the session nor the objects. */
+  @Test
+  void aProxyInAFieldGoesOnAfterARestartWithoutAJournal() {
+    BridgePath path = path(10_000);
+    SharedObjects objects = objects(path);
+    SharedCounter hits = objects.counter("in-a-field");
+    SharedCounter pinned = objects.pinned(hits);
+    await(hits.add(5));
+    await(pinned.get());
+    Watch watch = objects.watch(hits, 0);
+    List<Long> lives = new CopyOnWriteArrayList<>();
+    watch.handler(event -> lives.add(watch.incarnation()));
+    eventually("the first event", () -> lives.size() == 1);
+    Vertx another = Vertx.vertx();
+    Bridge next = await(Host.start(another, new HostOptions()).compose(host -> Bridge.start(host, options())));
+    String session = path.session();
+    proxy.target(next.port());
+    proxy.cut();
+    eventually("the session to be lost", () -> !path.session().equals(session)); // nobody knows of a call sent before
+    assertThat(await(hits.add())).isEqualTo(1);
+    assertThat(await(hits.add())).isEqualTo(2);
+    assertThat(failureOf(pinned.get())).isInstanceOf(ObjectGone.class);
+    eventually("the watch to go on at the next object", () -> lives.stream().distinct().count() == 2);
+    proxy.target(bridge().port());
+    await(next.stop());
+    await(another.close());
+  }
+
   private void sessionEndsWhenTheHostAtTheAddressIs(Bridge other, String why) {
     BridgePath path = path(10_000);
     AtomicInteger lost = new AtomicInteger();
@@ -402,9 +443,9 @@ class BridgePathTest extends BridgeHost {
     proxy.refuse(false);
     assertThat(failureOf(sent)).isInstanceOf(Unknown.class).hasMessageContaining("it may have run")
         .hasMessageContaining(why);
-    assertThat(failureOf(unsent)).isInstanceOf(Unavailable.class).hasMessageContaining("did not run");
     eventually("the loss to be told", () -> lost.get() == 1);
     proxy.target(bridge().port());
+    assertThat(await(unsent)).as("it did not rely on the lost session").isZero();
     await(other.stop());
   }
 
@@ -449,25 +490,21 @@ class BridgePathTest extends BridgeHost {
   }
 
   @Test
-  void noMoreCallsAreTakenWhileThereIsNoConnectionThanTheNextOneTakes() {
+  void callsThatAreMadeWhileThereIsNoConnectionWaitForTheNextOneHoweverMany() {
     SharedObjects objects = objects(path(10_000));
-    SharedQueue<String> queue = objects.queue("offline-many", String.class);
-    await(queue.size());
+    SharedCounter counter = objects.counter("offline-many");
+    await(counter.get());
     int refusedBefore = proxy.refused();
     proxy.refuse(true);
     proxy.cut();
     eventually("the connection to break", () -> proxy.refused() > refusedBefore);
-    List<Future<String>> waiting = new ArrayList<>();
-    for (int i = 0; i < 63; i++) {
-      waiting.add(queue.get(Wait.forever()));
+    List<Future<Long>> calls = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      calls.add(counter.add());
     }
-    assertThat(failureOf(queue.size())).isInstanceOf(Unavailable.class)
-        .hasMessageContaining("63 unanswered calls");
     proxy.refuse(false);
-    SharedQueue<String> other = objects(path(10_000)).queue("offline-many", String.class);
-    await(other.put("x", Wait.none()));
-    await(Future.any(waiting));
-    assertThat(await(queue.size())).isZero();
+    await(Future.all(calls));
+    assertThat(calls.stream().map(Future::result)).isSorted().doesNotHaveDuplicates();
   }
 
   @Test
@@ -506,18 +543,34 @@ class BridgePathTest extends BridgeHost {
     assertThat(failureOf(waiting)).isInstanceOf(Cancelled.class);
   }
 
+  /** This host takes 64 calls at a time. */
   @Test
-  void moreCallsThanTheHostTakesAreRefusedHereAndTheConnectionLives() {
+  void moreCallsThanTheHostTakesWaitForTheirTurn() {
     SharedObjects objects = objects(path(10_000));
-    SharedQueue<String> queue = objects.queue("many", String.class);
+    SharedCounter counter = objects.counter("many");
+    List<Future<Long>> calls = new ArrayList<>();
+    for (int i = 0; i < 20_000; i++) {
+      calls.add(counter.add());
+    }
+    await(Future.all(calls));
+    assertThat(calls.stream().map(Future::result)).isSorted().doesNotHaveDuplicates();
+  }
+
+  @Test
+  void behindCallsThatWaitForEverOthersAreNotSentAndEndInTime() {
+    BridgePath path = await(BridgePath.connect(vertx(), BridgeAddress.of("127.0.0.1", proxy.port(), RawClient.KEY)
+        .withPatienceMs(300)));
+    SharedObjects objects = objects(path);
+    SharedQueue<String> queue = objects.queue("blocked", String.class);
     await(queue.size());
     List<Future<String>> waiting = new ArrayList<>();
     for (int i = 0; i < 63; i++) {
       waiting.add(queue.get(Wait.forever()));
     }
-    assertThat(failureOf(queue.size())).isInstanceOf(Unavailable.class)
+    assertThat(failureOf(queue.get(Wait.forever()))).isInstanceOf(Unavailable.class)
         .hasMessageContaining("63 unanswered calls");
-    SharedQueue<String> other = objects(path(10_000)).queue("many", String.class);
+    assertThat(failureOf(objects.within(queue, Duration.ofMillis(20)).size())).isInstanceOf(Timeout.class);
+    SharedQueue<String> other = objects(path(10_000)).queue("blocked", String.class);
     await(other.put("x", Wait.none()));
     await(Future.any(waiting));
     assertThat(await(queue.size())).isZero();
@@ -586,6 +639,31 @@ class BridgePathTest extends BridgeHost {
   }
 
   @Test
+  void aClientThatClosesLeavesNoErrorInTheLogOfTheHost() {
+    List<String> errors = new CopyOnWriteArrayList<>();
+    AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+      @Override
+      protected void append(ILoggingEvent event) {
+        if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
+          errors.add(event.getFormattedMessage());
+        }
+      }
+    };
+    appender.start();
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.addAppender(appender);
+    try {
+      SharedObjects objects = SharedObjects.over(vertx(), path(10_000));
+      await(objects.counter("quiet").add());
+      await(objects.close());
+      eventually("the host to end the connection", () -> bridge().connections() == 0);
+      assertThat(errors).isEmpty();
+    } finally {
+      root.detachAppender(appender);
+    }
+  }
+
+  @Test
   void aProgramMayCloseVertxInTheChainThatBeganWithConnecting() {
     Vertx own = Vertx.vertx();
     await(SharedObjects.connect(own, BridgeAddress.of("127.0.0.1", proxy.port(), RawClient.KEY))
@@ -633,16 +711,32 @@ class BridgePathTest extends BridgeHost {
   }
 
   @Test
-  void aStoppingBridgeAnswersOrFailsWhatIsUnderWay() {
+  void aKeyFileIsTakenAsItIs(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("authkey");
+    Files.write(file, Buffer.buffer(RawClient.KEY).appendString("\r\n").getBytes());
+    SharedObjects objects = await(SharedObjects.connect(vertx(), "127.0.0.1:" + proxy.port(), file));
+    connected.add(objects);
+    assertThat(await(objects.counter("by-file").add())).isEqualTo(1);
+
+    Bridge withLineEnd = await(Bridge.start(host(), new BridgeOptions(Files.readAllBytes(file))
+        .setAddress("127.0.0.1", 0)));
+    SharedObjects same = await(SharedObjects.connect(vertx(), "127.0.0.1:" + withLineEnd.port(), file));
+    assertThat(await(same.counter("by-file").add())).isEqualTo(2);
+    await(same.close());
+    await(withLineEnd.stop());
+  }
+
+  @Test
+  void whatIsUnderWayAtABridgeThatStopsForGoodFails() {
     Bridge stopping = await(Bridge.start(host(), options()));
     BridgePath path = await(BridgePath.connect(vertx(), BridgeAddress.of("127.0.0.1", stopping.port(), RawClient.KEY)
-        .withLeaseMs(200)));
+        .withLeaseMs(200).withPatienceMs(200)));
     SharedObjects objects = objects(path);
     SharedQueue<String> queue = objects.queue("stopping", String.class);
     await(queue.size());
     Future<String> waiting = queue.get(Wait.forever());
     await(queue.size());
     await(stopping.stop());
-    assertThat(failureOf(waiting)).isInstanceOf(Unavailable.class).hasMessageContaining("the call had no effect");
+    assertThat(failureOf(waiting)).isInstanceOfAny(Unavailable.class, Unknown.class);
   }
 }

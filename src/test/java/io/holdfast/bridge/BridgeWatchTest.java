@@ -217,15 +217,15 @@ class BridgeWatchTest extends BridgeHost {
     await(counter.get());
     BlockingQueue<WatchEvent> seen = new LinkedBlockingQueue<>();
     Watch watch = objects.watch(counter, 0).handler(seen::add);
-    assertThat(seen.poll(10, TimeUnit.SECONDS)).isInstanceOf(WatchEvent.Gap.class);
+    assertThat(seen.poll(60, TimeUnit.SECONDS)).isInstanceOf(WatchEvent.Gap.class);
     List<Long> numbers = new ArrayList<>();
     for (long value = 1; value <= 20; value++) {
       if (value % 5 == 0) {
         proxy.cut();
       }
       await(counter.add(1));
-      WatchEvent event = seen.poll(10, TimeUnit.SECONDS);
-      assertThat(event).as("fact %s within 10 s", value).isInstanceOf(WatchEvent.Changed.class);
+      WatchEvent event = seen.poll(60, TimeUnit.SECONDS);
+      assertThat(event).as("fact %s within a minute", value).isInstanceOf(WatchEvent.Changed.class);
       numbers.add(event.number());
     }
     assertThat(numbers).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L, 13L, 14L, 15L, 16L, 17L,

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** Certificates for tests, made with the JDK's own tool: issuers, and what they have issued. */
 public final class Certificates {
   private static final String PASSWORD = "for-these-tests";
+  private static final String THIS_MACHINE = "DNS:localhost,IP:127.0.0.1";
 
   private final Path directory;
 
@@ -27,9 +28,22 @@ public final class Certificates {
     return this;
   }
 
+  /** A certificate of this machine that has issued itself. */
+  public Certificates own(String name) {
+    return own(name, THIS_MACHINE);
+  }
+
+  /** As above. @param of such as {@code DNS:another.example} */
+  public Certificates own(String name, String of) {
+    keytool("-genkeypair", "-alias", name, "-dname", "CN=" + name, "-ext", "SAN=" + of, "-keyalg", "EC", "-validity",
+        "2");
+    write(name);
+    return this;
+  }
+
   /** A certificate of that subject. */
   public Certificates issued(String name, String subject, String issuer) {
-    keytool("-genkeypair", "-alias", name, "-dname", subject, "-ext", "SAN=DNS:localhost,IP:127.0.0.1", "-keyalg", "EC",
+    keytool("-genkeypair", "-alias", name, "-dname", subject, "-ext", "SAN=" + THIS_MACHINE, "-keyalg", "EC",
         "-validity", "2", "-signer", issuer);
     write(name);
     return this;
@@ -47,11 +61,12 @@ public final class Certificates {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
     command.addAll(List.of(arguments));
-    command.addAll(List.of("-storetype", "PKCS12", "-keystore", store().toString(), "-storepass", PASSWORD));
+    command.addAll(List.of("-storetype", "PKCS12", "-keystore", store().toString(), "-storepass", PASSWORD,
+        "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC")); // it ends before other compilers pay
     Path log = directory.resolve("keytool.log");
     try {
       Process keytool = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-      if (!keytool.waitFor(30, TimeUnit.SECONDS) || keytool.exitValue() != 0) {
+      if (!keytool.waitFor(60, TimeUnit.SECONDS) || keytool.exitValue() != 0) {
         throw new AssertionError(Files.readString(log));
       }
     } catch (IOException | InterruptedException e) {

@@ -104,7 +104,7 @@ public final class CuttingProxy {
   }
 
   /** Lets no answer of the host through on the connections there are, or lets them through again. */
-  void swallow(boolean on) {
+  public void swallow(boolean on) {
     if (on) {
       swallowed.addAll(sockets);
     } else {

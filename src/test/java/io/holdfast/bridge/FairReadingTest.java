@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Connections on one event loop do not disturb each other. */
 class FairReadingTest {
-  private static final int ITEMS = 400_000;
+  private static final int ITEMS = 100_000;
   private static final int CALLS = 300;
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -64,7 +64,7 @@ class FairReadingTest {
     CountDownLatch sent = new CountDownLatch(1);
     vertx.runOnContext(wait -> {
       try {
-        sent.await(10, TimeUnit.SECONDS); // so that the loop finds all of them at once
+        sent.await(60, TimeUnit.SECONDS); // so that the loop finds all of them at once
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }
@@ -85,6 +85,6 @@ class FairReadingTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 }

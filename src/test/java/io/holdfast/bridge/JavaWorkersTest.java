@@ -267,7 +267,7 @@ class JavaWorkersTest extends BridgeHost {
     }));
     assertThatThrownBy(() -> await(caller.call("workers", "call", Arguments.positional(Value.of("wait")),
         Duration.ofMillis(200)))).isInstanceOf(Unknown.class);
-    assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(interrupted.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   // ---------------------------------------------------------------- how it ends

@@ -17,7 +17,7 @@ import java.util.Base64;
 /** A client that is nothing but a socket: what a stranger with a few lines of code can do. */
 public final class RawClient implements AutoCloseable {
   public static final byte[] KEY = "the key of these tests".getBytes(StandardCharsets.UTF_8);
-  private static final int LONGEST_WAIT_MS = 10_000;
+  private static final int LONGEST_WAIT_MS = 60_000;
 
   /** No frame came in time. */
   public static final class Silent extends AssertionError {

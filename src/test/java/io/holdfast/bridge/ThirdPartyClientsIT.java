@@ -77,6 +77,7 @@ class ThirdPartyClientsIT extends BridgeHost {
     assertThat(ended.code()).isZero();
   }
 
+  @LongTest
   @Test
   void aNodeClientWorks() {
     if (run(Map.of(), "node", "--version").code() != 0) {

@@ -9,28 +9,26 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.PythonScript;
-import io.vertx.core.net.SelfSignedCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TlsTest extends BridgeHost {
-  private final SelfSignedCertificate certificate = SelfSignedCertificate.create("localhost");
-  private final SelfSignedCertificate another = SelfSignedCertificate.create("localhost");
+  @TempDir static Path directory;
+
+  private Certificates certificates;
 
   @Override
   BridgeOptions options() {
-    return super.options().setAddress("localhost", 0).setTls(certificate.certificatePath(),
-        certificate.privateKeyPath());
-  }
-
-  @AfterAll
-  void deleteCertificates() {
-    certificate.delete();
-    another.delete();
+    if (certificates == null) {
+      certificates = new Certificates(directory).own("host").own("another").own("elsewhere", "DNS:another.example");
+    }
+    return super.options().setAddress("localhost", 0).setTls(certificates.certificate("host"),
+        certificates.key("host"));
   }
 
   private BridgeAddress address() {
@@ -39,7 +37,7 @@ class TlsTest extends BridgeHost {
 
   @Test
   void callsGoEncryptedToWhoTrustsTheCertificate() {
-    BridgePath path = await(BridgePath.connect(vertx(), address().withTrust(certificate.certificatePath())));
+    BridgePath path = await(BridgePath.connect(vertx(), address().withTrust(certificates.certificate("host"))));
     SharedObjects objects = SharedObjects.over(vertx(), path);
     assertThat(await(objects.counter("encrypted").add(2))).isEqualTo(2);
     await(objects.close());
@@ -51,25 +49,24 @@ class TlsTest extends BridgeHost {
     assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
     PythonScript.unittest(python.get(), Map.of("HOLDFAST_TEST_HOST", "localhost:" + bridge().port(),
         "HOLDFAST_TEST_KEY", new String(RawClient.KEY, StandardCharsets.UTF_8),
-        "HOLDFAST_TEST_CERTIFICATE", certificate.certificatePath()), 60, "tests.test_tls");
+        "HOLDFAST_TEST_CERTIFICATE", certificates.certificate("host")), 60, "tests.test_tls");
   }
 
   @Test
   void whoTrustsAnotherCertificateDoesNotConnect() {
-    assertThatThrownBy(() -> await(BridgePath.connect(vertx(), address().withTrust(another.certificatePath()))))
+    BridgeAddress trusting = address().withTrust(certificates.certificate("another"));
+    assertThatThrownBy(() -> await(BridgePath.connect(vertx(), trusting)))
         .isInstanceOf(Unavailable.class).hasMessageContaining("no connection to localhost:");
   }
 
   @Test
   void aCertificateOfAnotherHostIsRefusedThoughItIsTrusted() {
-    SelfSignedCertificate ofAnother = SelfSignedCertificate.create("another.example");
-    Bridge impostor = await(Bridge.start(host(), options().setTls(ofAnother.certificatePath(),
-        ofAnother.privateKeyPath())));
+    Bridge impostor = await(Bridge.start(host(), options().setTls(certificates.certificate("elsewhere"),
+        certificates.key("elsewhere"))));
     assertThatThrownBy(() -> await(BridgePath.connect(vertx(), BridgeAddress.of("localhost", impostor.port(),
-        RawClient.KEY).withTrust(ofAnother.certificatePath()))))
+        RawClient.KEY).withTrust(certificates.certificate("elsewhere")))))
             .isInstanceOf(Unavailable.class).hasMessageContaining("localhost found");
     await(impostor.stop());
-    ofAnother.delete();
   }
 
   @Test

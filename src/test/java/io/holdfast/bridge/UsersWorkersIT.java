@@ -17,26 +17,28 @@ import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.vertx.core.net.SelfSignedCertificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Workers that attach as users of the host, over TLS. */
 class UsersWorkersIT extends BridgeHost {
-  private final SelfSignedCertificate certificate = SelfSignedCertificate.create("localhost");
+  @TempDir static Path directory;
+
+  private Certificates certificates;
   private SharedObjects caller;
 
   @Override
   BridgeOptions options() {
+    certificates = new Certificates(directory).own("host");
     return super.options().setAddress("localhost", 0).setUsers(new Users(UsersFile.EMPTY
         .with(user("worker", "find", "attach", "take")).with(user("reader", "find", "offered"))))
-        .setTls(certificate.certificatePath(), certificate.privateKeyPath());
+        .setTls(certificates.certificate("host"), certificates.key("host"));
   }
 
   private static String key(String user) {
@@ -48,11 +50,6 @@ class UsersWorkersIT extends BridgeHost {
         .withPermissions(List.of(new Permission(List.of(new NamePattern("workers")), List.of(), List.of(operations))));
   }
 
-  @AfterAll
-  void deleteCertificate() {
-    certificate.delete();
-  }
-
   @BeforeEach
   void makePool() {
     caller = await(SharedObjects.connect(vertx()));
@@ -61,7 +58,7 @@ class UsersWorkersIT extends BridgeHost {
 
   private Workers workers(String user) {
     SharedObjects objects = await(SharedObjects.connect(vertx(), BridgeAddress.of("localhost:" + bridge().port(),
-        key(user)).withTrust(certificate.certificatePath()).withUser(user)));
+        key(user)).withTrust(certificates.certificate("host")).withUser(user)));
     Workers workers = Workers.attach(objects);
     closing(() -> await(objects.close()));
     closing(() -> await(workers.close()));
@@ -70,7 +67,7 @@ class UsersWorkersIT extends BridgeHost {
 
   private HoldfastProcess node(String user) throws Exception {
     return closing(NodeProgram.start(Path.of("."), "src/test/node/worker_cases.mjs", "localhost:" + bridge().port(),
-        HexFormat.of().formatHex(key(user).getBytes(StandardCharsets.UTF_8)), user, certificate.certificatePath()));
+        HexFormat.of().formatHex(key(user).getBytes(StandardCharsets.UTF_8)), user, certificates.certificate("host")));
   }
 
   private Value call(String function, int argument) {

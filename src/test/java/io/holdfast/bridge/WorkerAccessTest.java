@@ -88,7 +88,7 @@ class WorkerAccessTest extends BridgeUsers {
     assertHasNoPart(ana);
     call(ana, "", "create", "counter", "any");
     assertThat(call(ana, "any", "add", 1)).isEqualTo(1);
-    for (String type : List.of("Pool", "Barrier")) { // their objects would run functions that ana sends
+    for (String type : List.of("Pool", "Barrier", "worker:Pool")) { // their objects would run functions that ana sends
       assertThat(failure(ana, "", "create", type, "mine")).startsWith("Denied: user 'ana' may not call 'run' on 'work");
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive, unpacked where its user can write nothing. */
+@LongTest
 class ArchiveIT {
   /** The user nobody. Only root can become another user; without root, the tests run as the user that they have. */
   private static final String OTHER_USER = "65534";
@@ -53,6 +56,9 @@ class ArchiveIT {
 
   @AfterEach
   void allowToDelete() throws Exception {
+    // the launcher may still make an archive of classes
+    ProcessHandle.allProcesses().filter(process -> process.info().commandLine().orElse("").contains(release.toString()))
+        .forEach(process -> process.onExit().join());
     run(List.of("chmod", "-R", "u+w", release.toString()));
   }
 
@@ -108,6 +114,12 @@ class ArchiveIT {
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.err()).isEmpty();
     return String.join("\n", ended.out());
+  }
+
+  @Test
+  void theReadmeLeadsOnlyToFilesThatAreThere() throws Exception {
+    assertThat(Pattern.compile("]\\(([^)#:]+)").matcher(Files.readString(release.resolve("README.md"))).results()
+        .map(link -> release.resolve(link.group(1))).toList()).hasSizeGreaterThan(20).allMatch(Files::exists);
   }
 
   @Test

@@ -31,12 +31,12 @@ final class Browser implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(30);
   private static final int MOST_LOADS = 10;
 
-  /** Calls back when the first element that matches a selector contains a text, or does not any more. */
+  /** Calls back when the first element that matches a selector contains a text. */
   private static final String AWAIT = """
-      const [selector, text, wanted, done] = arguments;
+      const [selector, text, done] = arguments;
       const check = () => {
         const found = document.querySelector(selector);
-        if (found && found.textContent.includes(text) === wanted) {
+        if (found && found.textContent.includes(text)) {
           changes.disconnect();
           done(found.textContent);
         }
@@ -106,12 +106,7 @@ final class Browser implements AutoCloseable {
 
   /** Waits until the first element that matches contains a text. @return all of its text */
   String await(String selector, String text) {
-    return (String) driver.executeAsyncScript(AWAIT, selector, text, true);
-  }
-
-  /** Waits until the first element that matches says something else. */
-  void awaitChange(String selector) {
-    driver.executeAsyncScript(AWAIT, selector, text(selector), false);
+    return (String) driver.executeAsyncScript(AWAIT, selector, text);
   }
 
   /** As above, with a better message than that of a timeout. */
@@ -135,10 +130,15 @@ final class Browser implements AutoCloseable {
     return !driver.findElements(By.cssSelector(selector)).isEmpty();
   }
 
+  /** Found in one step: the page may replace its buttons at any time. */
   WebElement button(String label) {
-    return driver.findElements(By.tagName("button")).stream()
-        .filter(button -> button.isDisplayed() && button.getText().equals(label)).reduce((first, last) -> last)
-        .orElseThrow(() -> new AssertionError("there is no button '" + label + "', but " + texts("button")));
+    Object button = run("""
+        return [...document.querySelectorAll('button')].findLast(
+            button => button.checkVisibility() && button.innerText.trim() === arguments[0])""", label);
+    if (button == null) {
+      throw new AssertionError("there is no button '" + label + "', but:\n" + text("body"));
+    }
+    return (WebElement) button;
   }
 
   WebElement find(String selector) {

@@ -39,7 +39,7 @@ class DiskIT {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private HoldfastProcess serve(Path data, String... more) throws Exception {
@@ -51,9 +51,13 @@ class DiskIT {
     return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", KEY), all);
   }
 
-  @SuppressWarnings("unchecked") // what an object holds is named after it
   private SharedDict<String, String> connect(HoldfastProcess host) throws Exception {
-    Endpoint at = Endpoint.connecting(host.awaitBridge(), "test");
+    return connect(host.awaitBridge());
+  }
+
+  @SuppressWarnings("unchecked") // what an object holds is named after it
+  private SharedDict<String, String> connect(String address) throws Exception {
+    Endpoint at = Endpoint.connecting(address, "test");
     SharedObjects objects = SharedObjects.over(vertx, await(BridgePath.connect(vertx,
         BridgeAddress.of(at.host(), at.port(), KEY.getBytes(java.nio.charset.StandardCharsets.UTF_8)))));
     return objects.object(SharedDict.class, "d", DictValue.of(), String.class, String.class);
@@ -92,6 +96,65 @@ class DiskIT {
           assertThat(await(dict.get("key-" + i))).as("key-%d", i).isEqualTo(CHUNK);
         }
       }
+    }
+  }
+
+  private int fill(SharedDict<String, String> dict) throws Exception {
+    for (int kept = 0; kept < 400; kept++) {
+      try {
+        await(dict.put("key-" + kept, CHUNK, Optional.empty()));
+      } catch (ExecutionException e) {
+        assertThat(e.getCause()).isInstanceOf(Unavailable.class).hasMessageContaining("MB free, ");
+        return kept;
+      }
+    }
+    throw new AssertionError("the disk never became full");
+  }
+
+  @Test
+  void onAFullDiskDataCanBeRemovedAndThenThereIsRoomAgain() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES)) {
+      Path data = disk.path().resolve("data");
+      try (HoldfastProcess host = serve(data)) {
+        SharedDict<String, String> dict = connect(host);
+        fill(dict);
+        assertThat(await(dict.pop("key-1"))).isEqualTo(CHUNK);
+        await(dict.clear());
+        await(putOnceThereIsRoom(dict, "key-0", 200));
+        fill(dict);
+        host.terminate();
+        host.ended();
+      }
+      try (HoldfastProcess host = serve(data, "--fresh", "d")) {
+        SharedDict<String, String> dict = connect(host);
+        await(putOnceThereIsRoom(dict, "key-0", 200));
+        assertThat(await(dict.length())).isEqualTo(1);
+      }
+    }
+  }
+
+  @Test
+  void withoutAByteOfFreeSpaceNewClientsCanRead() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES);
+        HoldfastProcess host = serve(disk.path().resolve("data"))) {
+      String address = host.awaitBridge();
+      await(connect(address).put("key", "value", Optional.empty()));
+      try (var ballast = Files.newOutputStream(disk.path().resolve("ballast"))) {
+        while (true) {
+          ballast.write(new byte[1 << 16]);
+        }
+      } catch (java.io.IOException full) {
+        assertThat(disk.path().toFile().getUsableSpace()).isZero();
+      }
+      SharedDict<String, String> dict = connect(address);
+      Throwable refused = null;
+      while (refused == null) { // the host looks at the disk several times a second
+        refused = await(dict.put("key", "value", Optional.empty()).<Throwable>mapEmpty()
+            .otherwise(failure -> failure));
+      }
+      assertThat(refused).isInstanceOf(Unavailable.class).hasMessageContaining("0.0 MB free");
+      SharedDict<String, String> later = connect(address);
+      assertThat(await(later.get("key"))).isEqualTo("value");
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +85,7 @@ class ExamplesIT {
     }
   }
 
+  @LongTest
   @Test
   void aTypeOfOnesOwnWaitsForWarmth() throws Exception {
     Ended ended = java("java-own-verticle/ThermostatExample.java");
@@ -91,10 +93,11 @@ class ExamplesIT {
     assertShown("java-own-verticle/README.md", "ThermostatExample.java", "warm at 21.5");
   }
 
+  @LongTest
   @Test
   void aProgramInAClusterSharesItsOwnObject() throws Exception {
     Files.writeString(directory.resolve("secret"), "a-secret-that-only-hosts-have\n");
-    String address = HoldfastProcess.freeAddress();
+    String address = ClusterOfHosts.freeAddress();
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
         "--cluster", address, "--cluster-secret-file", "secret")) {
       String bridge = host.awaitBridge();
@@ -129,6 +132,7 @@ class ExamplesIT {
     }
   }
 
+  @LongTest
   @Test
   void aPageOfPythonIsAClient() throws Exception {
     assumePython();
@@ -140,6 +144,7 @@ class ExamplesIT {
     }
   }
 
+  @LongTest
   @Test
   void aPythonProgramSendsOrdersToJava() throws Exception {
     assumePython();
@@ -151,6 +156,7 @@ class ExamplesIT {
     }
   }
 
+  @LongTest
   @Test
   void theWorkerInPythonWorksByHand() throws Exception {
     assumePython();

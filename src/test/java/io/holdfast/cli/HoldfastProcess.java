@@ -7,8 +7,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,10 +16,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** A real {@code holdfast} process, as a user starts one. */
 public final class HoldfastProcess implements AutoCloseable {
   private static final long DEADLINE_S = 60;
+  /** What follows such a warning: an exception with the place of the thread. */
+  private static final Pattern BLOCKED = Pattern.compile("\\tat |io\\.vertx\\.core\\.VertxException: Thread blocked");
   private static final String NO_MORE = "\0"; // no process prints that
 
   /** What a process that has ended left behind. */
@@ -78,14 +79,19 @@ public final class HoldfastProcess implements AutoCloseable {
     return start(directory, Map.of(), arguments).ended();
   }
 
+  /** Without what Vert.x says about a machine that gives its threads no time, which is no fault of the process. */
   private static CompletableFuture<List<String>> lines(InputStream stream, BlockingQueue<String> heard) {
     CompletableFuture<List<String>> all = new CompletableFuture<>();
     Thread reader = new Thread(() -> {
       List<String> lines = new ArrayList<>();
       try (BufferedReader in = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+        boolean isOfMachine = false;
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-          lines.add(line);
-          heard.add(line);
+          isOfMachine = line.contains("BlockedThreadChecker") || isOfMachine && BLOCKED.matcher(line).lookingAt();
+          if (!isOfMachine) {
+            lines.add(line);
+            heard.add(line);
+          }
         }
         all.complete(lines);
         heard.add(NO_MORE);
@@ -96,13 +102,6 @@ public final class HoldfastProcess implements AutoCloseable {
     reader.setDaemon(true);
     reader.start();
     return all;
-  }
-
-  /** For a host of a cluster, which the others must be told before it starts. Nothing listens there now. */
-  static String freeAddress() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + free.getLocalPort();
-    }
   }
 
   /** Sends lines to its standard input. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -57,7 +58,7 @@ class ImageIT {
     config.getJsonArray("Cmd").forEach(argument -> serve.add(((String) argument).replaceAll("0\\.0\\.0\\.0:\\d+",
         "127.0.0.1:0")));
     Files.writeString(root.resolve("data/secret"), "a-secret-that-only-hosts-have");
-    serve.addAll(List.of("--http", "127.0.0.1:0", "--cluster", HoldfastProcess.freeAddress(), "--cluster-secret-file",
+    serve.addAll(List.of("--http", "127.0.0.1:0", "--cluster", ClusterOfHosts.freeAddress(), "--cluster-secret-file",
         "/data/secret"));
     try (HoldfastProcess host = start(config, root, serve)) {
       Ended called = CommandRun.run(directory, Map.of(), "call", "--at", host.awaitBridge(), "--authkey-file",

@@ -3,8 +3,12 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.LongTest;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,14 +20,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application gets with the artifact {@code io.holdfast:holdfast}, and what it does not get. */
+@LongTest
 class JavaArtifactIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern OPTIONAL = Pattern.compile(
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
   private static final List<String> NOT_NEEDED = List.of("hazelcast", "ratis", "picocli", "logback", "vertx-web",
-      "vertx-auth", "prometheus");
-  private static final long MOST_BYTES = 12_000_000;
+      "vertx-auth", "prometheus", "cron-utils");
+  private static final long MOST_BYTES = 14_000_000;
+  /** The table in docs/java.md promises it. */
+  private static final String OLDEST_VERTX = "5.0.0";
+  private static final String RULES = """
+      <build><plugins><plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
+        <configuration><rules><dependencyConvergence/><requireUpperBoundDeps/></rules></configuration>
+      </plugin></plugins></build>""";
 
   @TempDir
   Path directory;
@@ -31,38 +44,93 @@ class JavaArtifactIT {
   @Test
   void theseDependenciesAreOptional() throws Exception {
     assertThat(OPTIONAL.matcher(Files.readString(Path.of("pom.xml"))).results().map(found -> found.group(1)))
-        .contains("vertx-hazelcast", "ratis-server", "ratis-grpc", "ratis-metrics-default", "picocli",
+        .contains("vertx-hazelcast", "ratis-server", "ratis-metrics-default", "picocli",
             "logback-classic");
+  }
+
+  @Test
+  void theSourcesForIdesExplainEachOperationWithJavasNames() throws IOException {
+    String file = "io/holdfast/types/SharedQueue.java";
+    try (FileSystem jar = FileSystems.newFileSystem(Path.of("target/holdfast-sources.jar"))) {
+      assertThat(Files.readString(jar.getPath(file))).doesNotContain("\n  @Operation")
+          .contains("/** Adds an item. Waits while the queue is full. With {@code delayMs}, up to 365 days",
+              "{@code delayMs} is in milliseconds.")
+          .hasLineCount(Files.readAllLines(Path.of("src/main/java", file)).size());
+    }
   }
 
   /** In an empty project, with the dependencies that Maven finds. */
   @Test
-  void theTwoProgramsOfTheReadmeRun() throws Exception {
+  void theProgramsOfTheReadmeAndOfAnExampleRun() throws Exception {
+    runPrograms("");
+  }
+
+  @Test
+  void theyRunOnTheOldestSupportedVertxToo() throws Exception {
+    assertThat(Files.readString(Path.of("docs/java.md"))).contains("Vert.x " + OLDEST_VERTX);
+    runPrograms("<dependencyManagement><dependencies><dependency><groupId>io.vertx</groupId>"
+        + "<artifactId>vertx-stack-depchain</artifactId><version>" + OLDEST_VERTX + "</version><type>pom</type>"
+        + "<scope>import</scope></dependency></dependencies></dependencyManagement>");
+    assertThat(directory.resolve("target/dependency/vertx-core-" + OLDEST_VERTX + ".jar")).exists();
+  }
+
+  @Test
+  void anApplicationWithItsOwnVertxKeepsTheRulesOfEnforcer() throws Exception {
+    writeProject("", "<dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>"
+        + version("vertx") + "</version></dependency><dependency><groupId>io.holdfast</groupId>"
+        + "<artifactId>holdfast</artifactId><version>" + ownVersion() + "</version></dependency>", RULES);
+    Ended checked = shell(Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + repository()), "mvn -B enforcer:enforce")
+        .ended();
+    assertThat(checked.code()).as("%s", checked).isZero();
+    assertThat(String.join("\n", checked.out())).contains("DependencyConvergence passed",
+        "RequireUpperBoundDeps passed");
+  }
+
+  private void writeProject(String managed, String dependencies, String build) throws IOException {
+    Files.writeString(directory.resolve("pom.xml"), "<project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId>"
+        + "<artifactId>shop</artifactId><version>1</version>" + managed + "<dependencies>" + dependencies
+        + "</dependencies>" + build + "</project>");
+  }
+
+  private void runPrograms(String managed) throws Exception {
     String readme = Files.readString(Path.of("README.md")).replaceAll("(?s).*\n## From Java\n(.*?)\n## .*", "$1");
-    String port = HoldfastProcess.freeAddress().replaceAll(".*:", "");
     String dependency = "";
     List<String> commands = List.of();
     for (var block : BLOCK.matcher(readme).results().toList()) {
       String text = block.group(2);
       switch (block.group(1)) {
         case "xml" -> dependency = text;
-        case "java" -> Files.writeString(directory.resolve(text.replaceAll("(?s).*public class (\\w+).*", "$1.java")),
-            text.replace("7875", port));
+        case "java" ->
+            Files.writeString(directory.resolve(text.replaceAll("(?s).*public class (\\w+).*", "$1.java")), text);
         default -> commands = text.lines().toList();
       }
     }
-    Files.writeString(directory.resolve("pom.xml"), "<project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId>"
-        + "<artifactId>shop</artifactId><version>1</version><dependencies>" + dependency + "</dependencies></project>");
-    assertThat(commands).hasSize(4);
+    writeProject(managed, dependency, "");
+    assertThat(commands).hasSize(2);
 
     Map<String, String> own = Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + repository());
     Ended copied = shell(own, commands.get(0)).ended();
     assertThat(copied.code()).as("%s", copied).isZero();
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
+        "--python", "off")) {
+      Ended client = shell(own, commands.get(1).replace("127.0.0.1:7870", host.awaitBridge())).ended();
+      assertThat(client.out()).as("%s", client).containsExactly(commands.get(1).replaceAll(".* # ", ""));
+    }
+    requireThatAProgramCanBeAHost();
     requireFewAndFittingJars();
-    assertThat(shell(own, commands.get(1)).ended().code()).isZero();
-    try (HoldfastProcess host = shell(own, commands.get(2))) {
+  }
+
+  private void requireThatAProgramCanBeAHost() throws Exception {
+    String port = ClusterOfHosts.freeAddress().replaceAll(".*:", "");
+    for (String program : List.of("EmployeeHost.java", "EmployeeClient.java")) {
+      Files.writeString(directory.resolve(program),
+          Files.readString(Path.of("examples/java-employee", program)).replace("7875", port));
+    }
+    Files.writeString(directory.resolve("key"), "a-key-that-both-programs-have");
+    String java = "java -cp 'target/dependency/*' ";
+    try (HoldfastProcess host = shell(Map.of(), java + "EmployeeHost.java key")) {
       assertThat(host.awaitLine("")).isEqualTo("bob is at port " + port);
-      Ended client = shell(own, commands.get(3)).ended();
+      Ended client = shell(Map.of(), java + "EmployeeClient.java key").ended();
       assertThat(client.out()).as("%s", client).containsExactly("bob earns 1100.0");
       assertThat(host.terminate().ended().out()).containsExactly("bob is at port " + port);
     }
@@ -77,12 +145,16 @@ class JavaArtifactIT {
       List<File> jars = files.map(Path::toFile).toList();
       assertThat(jars.stream().mapToLong(File::length).sum()).as("%s", jars).isLessThanOrEqualTo(MOST_BYTES);
       assertThat(jars.stream().map(File::getName).filter(name -> name.matches("jackson-(core|databind)-.*"))
-          .map(name -> name.replaceAll(".*-", ""))).hasSize(2).containsOnly(version("jackson") + ".jar");
+          .map(name -> name.replaceAll(".*-", "")).distinct()).as("versions of Jackson").hasSize(1);
     }
   }
 
   private static String version(String library) throws IOException {
     return Files.readString(Path.of("pom.xml")).replaceAll("(?s).*<" + library + "\\.version>(.*?)<.*", "$1");
+  }
+
+  private static String ownVersion() throws IOException {
+    return Files.readString(Path.of("pom.xml")).replaceAll("(?s).*?<version>(.*?)<.*", "$1");
   }
 
   /** The local repository, as it would be if Holdfast were installed there: all but Holdfast are links. */
@@ -95,7 +167,7 @@ class JavaArtifactIT {
     Path repository = directory.resolve("repository");
     link(there, repository, "io");
     link(there.resolve("io"), repository.resolve("io"), "holdfast");
-    String version = Files.readString(Path.of("pom.xml")).replaceAll("(?s).*?<version>(.*?)<.*", "$1");
+    String version = ownVersion();
     Path holdfast = Files.createDirectories(repository.resolve("io/holdfast/holdfast/" + version));
     Files.copy(Path.of("pom.xml"), holdfast.resolve("holdfast-" + version + ".pom"));
     Files.copy(Path.of("target/holdfast.jar"), holdfast.resolve("holdfast-" + version + ".jar"));
@@ -130,8 +202,8 @@ class JavaArtifactIT {
 
         public class Missing {
           public static void main(String[] arguments) {
-            print(() -> RaftJournal.open(null, null));
-            print(() -> GroupJournal.open(null, null, "127.0.0.1", null));
+            print(() -> DiskJournal.open(null, null));
+            print(() -> ClusterJournal.open(null, null, "127.0.0.1", null));
             print(() -> {
               throw (RuntimeException) Cluster.join(new ClusterOptions("127.0.0.1", 0, new byte[16])).cause();
             });

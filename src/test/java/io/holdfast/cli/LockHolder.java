@@ -15,9 +15,9 @@ final class LockHolder {
   public static void main(String[] arguments) throws Exception {
     Vertx vertx = Vertx.vertx();
     SharedObjects objects = SharedObjects.connect(vertx, BridgeAddress.of(arguments[0], arguments[1]))
-        .toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        .toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     SharedLock lock = objects.object(SharedLock.class, arguments[2], DictValue.of());
-    lock.acquire().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    lock.acquire().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     System.out.println("HELD by " + ProcessHandle.current().pid());
     System.in.read();
     lock.release().eventually(objects::close).eventually(vertx::close);

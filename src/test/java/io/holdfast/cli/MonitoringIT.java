@@ -7,6 +7,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -27,11 +28,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus reads the metrics, and its own tool checks them. */
+@LongTest
 class MonitoringIT {
   private static final Path EXAMPLES = Path.of("examples/prometheus").toAbsolutePath();
   private static final int CALLS = 20_000;
   private static final int BURST = 100;
-  private static final long DEADLINE_NS = 30_000_000_000L;
+  private static final long DEADLINE_NS = 60_000_000_000L;
 
   @TempDir
   Path directory;
@@ -79,21 +81,37 @@ class MonitoringIT {
           listening = prometheus.awaitLine("");
         } while (!listening.matches(".*msg=\"Listening on\" address=.*"));
         String at = "http://" + listening.replaceAll(".* address=", "");
-        awaitValue(at, "up", "1");
+        awaitValue(at, "up", "1\"]");
         keepBusy(ready.getString("bridge"));
         JsonObject stats = new JsonObject(String.join("", HoldfastProcess.run(directory, "stats", "--json", "--at",
             ready.getString("bridge")).out()));
         long calls = stats.getJsonArray("operations").stream().mapToLong(row -> ((JsonObject) row).getLong("calls"))
             .sum();
         assertThat(calls).isGreaterThan(CALLS);
-        awaitValue(at, "sum(holdfast_calls_total)", String.valueOf(calls));
-        awaitValue(at, "sum(holdfast_failures_total{code=\"Empty\"})", "1");
+        awaitValue(at, "sum(holdfast_calls_total)", calls + "\"]");
+        awaitValue(at, "sum(holdfast_failures_total{code=\"Empty\"})", "1\"]");
+
+        for (String query : boardQueries()) {
+          assertThat(get(at + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))).as(query)
+              .contains("\"status\":\"success\"");
+        }
 
         Ended checked = promtool(get("http://" + ready.getString("http") + "/metrics"), "check", "metrics");
         assertThat(checked.code()).as("%s", checked).isZero();
         assertThat(checked.err()).filteredOn(line -> line.contains("holdfast_")).isEmpty();
       }
     }
+  }
+
+  /** The queries of the Grafana board, with values for its variables. */
+  private static List<String> boardQueries() throws Exception {
+    JsonObject board = new JsonObject(Files.readString(EXAMPLES.resolve("grafana-board.json")));
+    List<String> queries = board.getJsonArray("panels").stream()
+        .flatMap(panel -> ((JsonObject) panel).getJsonArray("targets").stream())
+        .map(target -> ((JsonObject) target).getString("expr").replace("$host", ".*").replace("$__rate_interval", "1m"))
+        .toList();
+    assertThat(queries).hasSizeGreaterThan(10).noneMatch(query -> query.contains("$"));
+    return queries;
   }
 
   /** Makes calls while Prometheus reads, and one that fails. */
@@ -112,15 +130,16 @@ class MonitoringIT {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
+  /** @param expected how the value begins */
   private void awaitValue(String prometheus, String query, String expected) throws Exception {
     String answer;
     long began = System.nanoTime();
     do {
       answer = get(prometheus + "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
-    } while (!answer.contains(",\"" + expected + "\"]") && System.nanoTime() - began < DEADLINE_NS);
-    assertThat(answer).as(query).contains(",\"" + expected + "\"]");
+    } while (!answer.contains(",\"" + expected) && System.nanoTime() - began < DEADLINE_NS);
+    assertThat(answer).as(query).contains("\"status\":\"success\"").contains(",\"" + expected);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,11 +93,22 @@ class NodeClientIT {
   }
 
   @Test
+  void theProgramOfTheReadmeRuns() throws Exception {
+    String program = Files.readString(REPOSITORY.resolve("README.md")).replaceAll("(?s).*```js\n(.*?)```.*", "$1");
+    String shown = program.replaceAll("(?s).*console\\.log.*?// (.*?)\n.*", "$1");
+    Files.writeString(directory.resolve("readme.mjs"), program.replace("127.0.0.1:7870", bridge)
+        .replace("'jobs'", "'jobs of the README'")); // other programs here use the name, too
+    Ended ended = NodeProgram.start(directory, "readme.mjs").ended();
+    assertThat(ended.out()).as("%s", ended).containsExactly(shown);
+  }
+
+  @Test
   void programsWithRequireHaveItToo() throws Exception {
     Files.writeString(directory.resolve("old.cjs"), "console.log(typeof require('holdfast').connect);");
     assertThat(NodeProgram.start(directory, "old.cjs").ended().out()).containsExactly("function");
   }
 
+  @LongTest
   @Test
   void typeScriptAcceptsWhatIsRightAndNothingElse() throws Exception {
     List<String> install = new ArrayList<>(List.of("install", "--no-save"));

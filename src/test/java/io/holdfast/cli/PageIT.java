@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.Events;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -11,19 +13,27 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** The page in a real browser, with a real host and unmodified Python programs that get stuck. */
+/** The page in a real browser, on a desk and on a phone, with a real host and Python programs that get stuck. */
+@LongTest
+@ParameterizedClass(name = "{0} pixels")
+@ValueSource(ints = {1400, 390})
 class PageIT {
   private static final String CALM = "Nothing is stuck";
   private static final int MOST_BYTES = 200_000;
@@ -35,6 +45,8 @@ class PageIT {
   private static Path python;
   private static HoldfastProcess host;
   private static JsonObject ready;
+  @Parameter
+  int width;
   private final List<HoldfastProcess> clients = new ArrayList<>();
   private final List<String> queues = new ArrayList<>(List.of("invoices"));
   private final Vertx vertx = Vertx.vertx();
@@ -54,6 +66,7 @@ class PageIT {
     }
     Files.writeString(directory.resolve("conf.json"), new JsonObject()
         .put("access", new JsonObject().put("users", "conf/users.json"))
+        .put("quotas", List.of(Map.of("names", "shop/*", "items", 1, "bytes", 2_000_000_000)))
         .put("stuck", new JsonObject().put("deadlockMs", 1000).put("silentMs", 2000)).encode());
     host = HoldfastProcess.start(directory, Map.of(), "serve", "--in-memory", "--bridge", "127.0.0.1:0", "--http",
         "127.0.0.1:0", "--config", "conf.json", "--declare", "stock=lock", "--declare", "prices=lock", "--declare",
@@ -76,7 +89,7 @@ class PageIT {
   void lookAtThePage() throws Exception {
     objects = await(SharedObjects.connect(vertx, ready.getString("bridge"),
         Files.readString(directory.resolve("data/authkey")).strip()));
-    browser.resize(1400, 900);
+    browser.resize(width, 900);
     browser.open(page());
     if (browser.has("form")) {
       signIn("", "data/authkey");
@@ -187,11 +200,40 @@ class PageIT {
     browser.awaitHeading("Nobody takes items from invoices");
     assertThat(browser.text(".reasons")).contains("billing-2");
     browser.await(".queue.stuck .trend:has(.line)", "");
-    browser.awaitChange(".queue.stuck .depth");
+    Events.until(PageIT::theLineRises, "a line that ends above its lowest point");
+  }
+
+  /** It may begin with the items of an earlier test. Heights count from the top. */
+  private static boolean theLineRises() {
     String line = (String) browser.run("return document.querySelector('.queue.stuck .line').getAttribute('d')");
-    double first = Double.parseDouble(line.substring(1).split("[ L]")[1]);
-    double last = Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
-    assertThat(last).as("height in %s, counted from the top", line).isLessThan(first);
+    List<Double> heights = Stream.of(line.split("L")).map(point -> Double.valueOf(point.split(" ")[1])).toList();
+    return heights.get(heights.size() - 1) < Collections.max(heights);
+  }
+
+  @Test
+  void aQueueWithDeadLettersOnlyShowsHowManyThereAre() throws Exception {
+    try {
+      await(objects.queue("letters").size());
+      for (int i = 0; i < 2; i++) {
+        await(objects.call("letters", "put", "poison"));
+        await(objects.call("letters", "set_aside"));
+      }
+      browser.await("a.queue[href='#object/letters'] .note", "dead letters");
+      assertThat(browser.text("a.queue[href='#object/letters'] .depth")).isEqualTo("2");
+    } finally {
+      await(objects.call("letters", "drop")); // clearing a queue keeps its dead letters, which are shown as stuck
+    }
+  }
+
+  @Test
+  void aQuotaThatIsUsedUpStandsOut() throws Exception {
+    await(objects.list("shop/orders", String.class).append("one"));
+    try {
+      browser.await(".quotas .alarm", "1");
+      assertThat(browser.text(".quotas tbody")).contains("names shop/*", "of 2G");
+    } finally {
+      await(objects.drop("shop/orders"));
+    }
   }
 
   @Test
@@ -199,6 +241,8 @@ class PageIT {
     host.signal("STOP");
     try {
       browser.await(".trouble", "The connection to the host is lost");
+      assertThat(browser.has(".nodes li.stuck")).as("the dot of the host").isTrue();
+      assertThat(browser.has(".nodes li.calm")).isFalse();
     } finally {
       host.signal("CONT");
     }
@@ -237,19 +281,16 @@ class PageIT {
     for (HoldfastProcess client : clients) {
       client.awaitLine("invoices qsize done");
     }
-    for (int width : List.of(1400, 390)) {
-      browser.resize(width, 900);
-      browser.await(".hold:nth-of-type(3)", "");
-      assertThat(browser.texts(".hold .what > .name")).contains(script, arabic);
-      assertThat(browser.run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-          .as("pixels that do not fit into %s", width).isEqualTo(0L);
-      assertThat(browser.has("img[src=x]")).isFalse();
-    }
+    browser.await(".hold:nth-of-type(3)", "");
+    assertThat(browser.texts(".hold .what > .name")).contains(script, arabic);
+    assertThat(browser.run("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        .as("pixels that do not fit into %s", width).isEqualTo(0L);
+    assertThat(browser.has("img[src=x]")).isFalse();
     assertThat(browser.console()).isEmpty();
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -262,10 +303,7 @@ class PageIT {
     deadlock();
     for (String colors : List.of("light", "dark")) {
       browser.prefer(colors);
-      for (int width : List.of(1400, 390)) {
-        browser.resize(width, 900);
-        browser.assertAccessible(colors + ", " + width + " pixels");
-      }
+      browser.assertAccessible(colors + ", " + width + " pixels");
     }
     browser.find(".which a").click();
     browser.await(".panel .foot", "Drop");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,15 +25,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The README's programs are examples that other tests run, and its commands, one after the other as a reader types
- * them, print what stands behind them. Only the fixed ports are replaced. JavaArtifactIT runs those for Java programs.
+ * The README's programs are examples, and its commands, one after the other as a reader types them, print what stands
+ * behind them. Only the fixed ports are replaced. JavaArtifactIT runs those for Java programs, and NodeClientIT the
+ * program for Node. The commands that start three hosts are those of docs/cluster.md.
  */
+@LongTest
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: {2,}# (.*))?");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
-  /** The section whose commands need a shell. */
-  private static final String CLUSTER = "(?s)\n## Three hosts\n.*?(?=\n## )";
+  private static final Pattern CLUSTER = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");
   private static final String BRIDGE = "127.0.0.1:7870";
   private static final String PYTHON = "127.0.0.1:7871";
 
@@ -44,7 +46,7 @@ class ReadmeIT {
   private final List<HoldfastProcess> hosts = new ArrayList<>();
 
   private static List<String> blocks(String language) throws IOException {
-    return blocks(language, Files.readString(Path.of("README.md")).replaceAll(CLUSTER, ""));
+    return blocks(language, Files.readString(Path.of("README.md")));
   }
 
   private static List<String> blocks(String language, String page) {
@@ -100,6 +102,7 @@ class ReadmeIT {
           words.add(0, "python3");
           compared += shows(line, command.group(3), HoldfastProcess.startCommand(directory, own, words).ended());
         }
+        case "mvn" -> assertThat(words).as("what runs this test").containsExactly("verify");
         default -> throw new AssertionError("the README has a command that no test runs: " + line);
       }
     }
@@ -108,11 +111,10 @@ class ReadmeIT {
 
   @Test
   void threeHostsSurviveTheLossOfOne() throws Exception {
-    Matcher section = Pattern.compile(CLUSTER).matcher(Files.readString(Path.of("README.md")));
+    Matcher section = CLUSTER.matcher(Files.readString(Path.of("docs/cluster.md")));
     assertThat(section.find()).isTrue();
     List<String> blocks = blocks("bash", section.group());
     assertThat(blocks).hasSize(2);
-    assertThat(blocks("bash", Files.readString(Path.of("docs/cluster.md")))).containsAll(blocks);
     Path holdfast = directory.resolve("holdfast");
     Files.writeString(holdfast, "#!/bin/sh\nexec '" + String.join("' '", HostJvm.command()) + "' \"$@\"\n");
     assertThat(holdfast.toFile().setExecutable(true)).isTrue();
@@ -137,13 +139,13 @@ class ReadmeIT {
     }
   }
 
-  /** The README uses the ports 7871 to 7873, 7881 to 7883 and 7891 to 7893. */
+  /** The page uses the ports 7871 to 7873, 7881 to 7883 and 7891 to 7893. */
   private static String atPorts(int first, String commands) {
     return commands.replace(":787", ":" + first / 10).replace(":788", ":" + (first / 10 + 1))
         .replace(":789", ":" + (first / 10 + 2));
   }
 
-  /** A multiple of ten; the ports that take the place of those in the README are free. */
+  /** A multiple of ten; the ports that take the place of those on the page are free. */
   private static int freePorts() {
     return IntStream.iterate(20_000, first -> first + 30).limit(500) // below the ports that the system gives to others
         .filter(first -> IntStream.of(1, 2, 3, 11, 12, 13, 21, 22, 23).allMatch(port -> isFree(first + port)))
@@ -160,7 +162,9 @@ class ReadmeIT {
 
   private static void set(Map<String, String> environment, String setting) {
     if (!setting.isEmpty()) {
-      environment.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+      String value = setting.substring(setting.indexOf('=') + 1);
+      environment.put(setting.substring(0, setting.indexOf('=')),
+          Files.isDirectory(Path.of(value)) ? Path.of(value).toAbsolutePath().toString() : value);
     }
   }
 

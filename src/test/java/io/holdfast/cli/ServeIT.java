@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static io.holdfast.cluster.ClusterOfHosts.freeAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
@@ -10,6 +11,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -18,6 +20,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -57,7 +62,7 @@ class ServeIT {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private HoldfastProcess serve(String... options) throws Exception {
@@ -84,7 +89,7 @@ class ServeIT {
       assertThat(ready)
           .matches("READY \\{\"node\":\"[^\"]+\",\"bridge\":\"127\\.0\\.0\\.1:[1-9][0-9]*\","
           + "\"python\":\"127\\.0\\.0\\.1:[1-9][0-9]*\","
-          + "\"http\":null,\"data\":\"[^\"]+\"\\}");
+          + "\"http\":null,\"data\":\"[^\"]+\",\"version\":\"[^\"]+\"\\}");
       assertThat(Path.of(new JsonObject(ready.substring(6)).getString("data")).toRealPath()).hasToString(data);
       Ended ended = host.terminate().ended();
       assertThat(ended.code()).isZero();
@@ -114,6 +119,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void aKeyFileIsReadWithoutItsNewline() throws Exception {
     Files.writeString(directory.resolve("key"), "from a file\n");
@@ -124,11 +130,47 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void theEnvironmentHoldsAKeyToo() throws Exception {
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "from outside"), "serve",
         "--bridge", "127.0.0.1:0")) {
       assertThat(await(connect(host.awaitBridge(), "from outside".getBytes()).counter("hits").add())).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void anEntranceThatNobodyAskedForStopsNoHost() throws Exception {
+    List<String> serve = new ArrayList<>(HostJvm.command());
+    serve.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0"));
+    try (AutoCloseable python = occupied(7871); AutoCloseable http = occupied(7872);
+        HoldfastProcess host = HoldfastProcess.startCommand(directory, Map.of(), serve)) {
+      assertThat(host.awaitLine("READY ")).contains("\"python\":null,\"http\":null").doesNotContain("\"bridge\":null");
+      assertThat(host.terminate().ended().err()).filteredOn(line -> line.contains("no entrance at"))
+          .satisfiesExactlyInAnyOrder(line -> assertThat(line).contains("127.0.0.1:7871", "--python HOST:PORT"),
+              line -> assertThat(line).contains("127.0.0.1:7872", "--http HOST:PORT"));
+    }
+  }
+
+  @LongTest
+  @Test
+  void aHostThatNobodyCouldReachDoesNotStart() throws Exception {
+    List<String> serve = new ArrayList<>(HostJvm.command());
+    serve.addAll(List.of("serve", "--in-memory"));
+    try (AutoCloseable bridge = occupied(7870); AutoCloseable python = occupied(7871);
+        AutoCloseable http = occupied(7872)) {
+      Ended ended = HoldfastProcess.startCommand(directory, Map.of(), serve).ended();
+      assertThat(ended.code()).as("%s", ended).isEqualTo(2);
+      assertThat(ended.err()).last().asString().contains("nobody could reach this host").contains("--bridge HOST:PORT");
+    }
+  }
+
+  /** Nothing can listen at this port until it is closed. */
+  private static AutoCloseable occupied(int port) throws IOException {
+    try {
+      return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    } catch (BindException another) { // another program, such as a host of whoever runs the tests
+      return () -> { };
     }
   }
 
@@ -140,6 +182,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void aTerminalGetsALinkToThePage() throws Exception {
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_TERMINAL", "1"), "serve",
@@ -154,7 +197,9 @@ class ServeIT {
   @Test
   void aStopFailsWhatWaitsAndEndsWithZero() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queue")) {
-      SharedObjects objects = connect(host.awaitBridge(), madeKey());
+      Endpoint at = Endpoint.connecting(host.awaitBridge(), "test");
+      SharedObjects objects = await(SharedObjects.connect(vertx, BridgeAddress.of(at.host(), at.port(), madeKey())
+          .withLeaseMs(3_000).withPatienceMs(3_000)));
       Future<Value> parked = objects.call("jobs", "get");
       awaitParked(objects);
       long started = System.nanoTime();
@@ -166,6 +211,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void aStopWhileOthersConnectIsNothingToWarnOf() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--python", "off")) {
@@ -174,10 +220,10 @@ class ServeIT {
       List<Thread> threads = Stream.generate(() -> new Thread(() -> connectUntilRefused(at, connecting)))
           .limit(CONNECTING).toList();
       threads.forEach(Thread::start);
-      assertThat(connecting.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(connecting.await(60, TimeUnit.SECONDS)).isTrue();
       Ended ended = host.terminate().ended();
       for (Thread thread : threads) {
-        thread.join(TimeUnit.SECONDS.toMillis(10));
+        thread.join(TimeUnit.SECONDS.toMillis(60));
       }
       assertThat(ended.code()).isZero();
       // Vert.x 5.0 asks a list of handlers for its size and then for one of them, while the last is taken out of it.
@@ -187,9 +233,8 @@ class ServeIT {
     }
   }
 
-  /** But for what Vert.x says of a machine that gives a thread no time. */
   private static boolean isWarning(String line) {
-    return line.contains("WARN") && !line.contains("BlockedThreadChecker");
+    return line.contains("WARN");
   }
 
   private static void connectUntilRefused(Endpoint at, CountDownLatch connecting) {
@@ -204,7 +249,7 @@ class ServeIT {
   }
 
   private static void awaitParked(SharedObjects objects) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     DictValue description;
     do {
       if (System.nanoTime() > deadline) {
@@ -242,6 +287,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void classesOfTheUsersOwnAreDeployed() throws Exception {
     Path classes = directory.resolve("classes");
@@ -285,6 +331,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void aPlainClassThatDoesNotSayItsStateIsRefusedAsDurable() throws Exception {
     Path classes = directory.resolve("classes");
@@ -355,6 +402,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void whatCannotBeDeclaredIsNamed() throws Exception {
     Ended ended = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queu").ended();
@@ -391,7 +439,7 @@ class ServeIT {
   @LongTest
   @Test
   void hostsFindEachOtherAsAHazelcastConfigurationSays() throws Exception {
-    List<String> addresses = List.of(HoldfastProcess.freeAddress(), HoldfastProcess.freeAddress());
+    List<String> addresses = List.of(freeAddress(), freeAddress());
     Files.writeString(directory.resolve("cluster.xml"), Files.readString(Path.of("cluster.xml"))
         .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", addresses) + "</member>"));
     Files.writeString(directory.resolve("secret"), "0123456789abcdef");
@@ -438,6 +486,7 @@ class ServeIT {
     return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "both"), arguments.toArray(new String[0]));
   }
 
+  @LongTest
   @Test
   void aClusterFileThatCannotBeReadIsNamed() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
@@ -455,19 +504,20 @@ class ServeIT {
 
   @Test
   void withACertificateTheBridgeSpeaksTls() throws Exception {
-    Pem.write(directory);
+    new Certificates(directory).own("host");
     Files.writeString(directory.resolve("h.json"), """
-        {"bridge": "127.0.0.1:0", "tls": {"certificate": "certificate.pem", "key": "key.pem"}}
+        {"bridge": "127.0.0.1:0", "tls": {"certificate": "host.pem", "key": "host.key"}}
         """);
     try (HoldfastProcess host = serve("--config", "h.json")) {
       String bridge = host.awaitBridge();
-      Ended trusted = CommandRun.run(directory, Map.of(), "ls", "--at", bridge, "--trust", "certificate.pem");
+      Ended trusted = CommandRun.run(directory, Map.of(), "ls", "--at", bridge, "--trust", "host.pem");
       assertThat(trusted.code()).as("%s", trusted).isZero();
       Ended plain = CommandRun.run(directory, Map.of(), "ls", "--at", bridge);
       assertThat(plain.code()).as("%s", plain).isEqualTo(3);
     }
   }
 
+  @LongTest
   @Test
   void aCertificateThatIsNoneIsNamed() throws Exception {
     Files.writeString(directory.resolve("certificate.pem"), "no certificate");

@@ -2,10 +2,7 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.kit.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,11 +17,11 @@ class SettingsDocumentsTest {
   private static final Path PAGE = Path.of("docs/settings.md");
 
   @Test
-  void theConfigurationFileHasEverySettingAtItsDefault() throws IOException {
-    GeneratedFile.check(CONF, configuration(), getClass());
+  void theInstalledConfigurationChangesNothing() {
     Settings read = Settings.ofFile(CONF, CONF.toString());
+    assertThat(read.problems()).isEmpty();
+    assertThat(read.warnings()).isEmpty();
     for (Setting setting : Setting.values()) {
-      assertThat(read.source(setting)).as("%s is in the file", setting.key()).isEqualTo(CONF + ": " + setting.key());
       assertThat(read.value(setting)).as("%s is at its default", setting.key()).isEqualTo(setting.absent());
     }
   }
@@ -45,33 +42,24 @@ class SettingsDocumentsTest {
     return Files.readString(xml).replaceAll("(?s)<!--.*?-->", "").replaceAll("\\s+", " ");
   }
 
-  private static String configuration() throws IOException {
-    ObjectNode root = MAPPER.createObjectNode();
-    for (Setting setting : Setting.values()) {
-      ObjectNode at = root;
-      String[] path = setting.key().split("\\.");
-      for (int i = 0; i < path.length - 1; i++) {
-        at = at.withObjectProperty(path[i]);
-      }
-      at.set(path[path.length - 1], MAPPER.valueToTree(setting.absent()));
-    }
-    DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
-    return MAPPER.writer(printer).writeValueAsString(root).replace(" : ", ": ").replace("[ ]", "[]") + "\n";
-  }
-
   private static String page() throws IOException {
     StringBuilder page = new StringBuilder("""
         # Settings
 
-        `holdfast serve --config FILE` reads settings from a JSON file. `conf/holdfast.json` shows all of them with
-        their defaults; your file needs only those that you change. A dot in a key stands for a nested object:
-        `limits.objects` is `{"limits": {"objects": …}}`. Relative paths start at the working directory.
+        `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. It needs only
+        those that you change. A dot in a key stands for a nested object: `limits.objects` is
+        `{"limits": {"objects": …}}`. Relative paths start at the working directory. The file may have comments, and a
+        comma behind the last item.
 
         Options of the command line override the environment (`HOLDFAST_AUTHKEY`), which overrides the file.
         [commands.md](commands.md#serve) lists the options.
 
         If the file has an unknown key, a key twice or a wrong value, the host does not start. It exits with code 2 and
-        one line that names the key and what is allowed.
+        one line for each error, which names the key and what is allowed. `holdfast serve --check --config FILE` only
+        checks. Settings that an earlier version had still work or are ignored; the host says which to change.
+
+        The host notices within 30 s that a client's machine has lost its power or its network, at every address. This
+        time cannot be set. `limits.bridge.idleMs` also finds programs that hang.
 
         | key | takes | unit | default | meaning |
         |---|---|---|---|---|

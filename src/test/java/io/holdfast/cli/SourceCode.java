@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -17,6 +18,10 @@ public final class SourceCode {
   }
 
   public static void compile(Path classes, String name, String code) throws Exception {
+    compile(classes, name, code, List.of("-parameters"));
+  }
+
+  public static void compile(Path classes, String name, String code, List<String> options) throws Exception {
     Files.createDirectories(classes);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter problems = new StringWriter();
@@ -27,9 +32,10 @@ public final class SourceCode {
         return code;
       }
     };
-    boolean compiled = compiler.getTask(problems, null, null, List.of("-proc:none", "-parameters", "-d",
-        classes.toString(), "-cp",
-        classes + File.pathSeparator + System.getProperty("java.class.path")), null, List.of(source)).call();
+    List<String> all = new ArrayList<>(options);
+    all.addAll(List.of("-proc:none", "-d", classes.toString(), "-cp",
+        classes + File.pathSeparator + System.getProperty("java.class.path")));
+    boolean compiled = compiler.getTask(problems, null, null, all, null, List.of(source)).call();
     if (!compiled) {
       throw new AssertionError(problems);
     }

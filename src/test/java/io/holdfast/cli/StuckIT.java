@@ -28,7 +28,7 @@ class StuckIT {
   Path directory;
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private List<String> top(String bridge, Predicate<String> expected) throws Exception {

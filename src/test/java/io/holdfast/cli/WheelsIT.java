@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.kit.TestExtent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both wheels on a machine without Java, as clients/python/README.md says. */
+@LongTest
 class WheelsIT {
   private static final Path SCRIPT = Path.of("examples/python-manager/moving/install-and-run.sh").toAbsolutePath();
   private static final long DEADLINE_S = 300;
@@ -67,6 +70,41 @@ class WheelsIT {
         "no package index can be reached, so the wheels are not tested");
     assertThat(built.code()).as("%s", built).isZero();
     return wheels;
+  }
+
+  /** As after "pip install git+…": only what git keeps is there. Maven is a script here, which makes another jar. */
+  @Test
+  void theWheelOfSourcesThatWereNeverBuiltRunsMaven() throws Exception {
+    Optional<Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
+    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
+    Path sources = Files.createDirectory(directory.resolve("sources"));
+    for (String file : List.of("pom.xml", "holdfast", "conf/logback.xml", "clients/python/server/pyproject.toml",
+        "clients/python/server/hatch_build.py", "clients/python/server/holdfast_server/__init__.py")) {
+      Files.createDirectories(sources.resolve(file).getParent());
+      Files.copy(Path.of(file), sources.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    Path tools = toolsWithoutJava(python.get());
+    for (String tool : List.of("java", "javac")) {
+      tool(tools, tool, Path.of(System.getProperty("java.home"), "bin", tool).toString());
+    }
+    List<String> command = List.of(python.get().program().toString(), "-m", "pip", "wheel", "--retries", "0",
+        "--no-deps", "--wheel-dir", directory.toString(), sources.resolve("clients/python/server").toString());
+    Ended refused = run(directory, tools.toString(), command);
+    assumeTrue(refused.err().stream().noneMatch(line -> line.contains("No matching distribution found for hatchling")),
+        "no package index can be reached, so the wheels are not tested");
+    assertThat(refused.toString()).contains("holdfast: Maven is missing: install Maven 3.6 or later")
+        .doesNotContain("Traceback");
+    Path maven = Files.writeString(tools.resolve("mvn"), """
+        #!/bin/sh
+        mkdir -p target
+        for argument; do
+          case $argument in -Drun.jar=*) echo built > "${argument#-Drun.jar=}" ;; esac
+        done
+        """);
+    assertThat(maven.toFile().setExecutable(true)).isTrue();
+    Ended built = run(directory, tools.toString(), command);
+    assertThat(built.code()).as("%s", built).isZero();
+    assertThat(sources.resolve("target/holdfast-run.jar")).hasContent("built");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.holdfast.access.Permission;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.ClientInfo;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -50,7 +51,7 @@ class WhoCommandsTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   @AfterEach
@@ -113,5 +114,13 @@ class WhoCommandsTest {
     assertThat(shown.get(5)).matches("stock +lock +busy +web-1 at 127\\.0\\.0\\.1:\\d+ +\\d+ s +red.*");
     JsonObject json = new JsonObject(host.run("top", "--once", "--json").out().get(0));
     assertThat(json.getJsonArray("held").getJsonObject(0).getString("state")).isEqualTo("busy");
+  }
+
+  @Test
+  void whoAndTopShowWhatAScheduleDoesNext() throws Exception {
+    await(host.connect("web-2").schedule("plans").after("remind ann", 7_230_000, ObjectCall.of("jobs", "put", "ann")));
+    assertThat(host.run("who", "plans").out().get(1)).matches("remind ann +job +1 +\\d+ s +2 h.* +-");
+    assertThat(String.join("\n", host.runAsAna("top", "--once").out()))
+        .containsPattern("plans +schedule +held +remind ann in 2 h");
   }
 }

@@ -8,6 +8,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Java, in Python and on the command line use the example's workers, each in a process of its own. */
+@LongTest
 class WorkerExamplesIT {
   private static final Path EXAMPLE = Path.of("examples/thermometers").toAbsolutePath();
 
@@ -92,7 +94,7 @@ class WorkerExamplesIT {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   /** The README shows what a command prints, behind it. */

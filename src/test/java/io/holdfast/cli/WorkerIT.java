@@ -7,6 +7,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.PythonScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,16 @@ class WorkerIT {
 
   private HoldfastProcess work(String python, String... more) throws Exception {
     Files.copy(Path.of("examples/employees/staff.py"), directory.resolve("staff.py"));
+    Files.writeString(directory.resolve("staff.py"), """
+
+        def wait(number):
+            import os
+            os.mkfifo("gate")
+            print("waits", number, flush=True)
+            with open("gate") as gate:
+                gate.read()
+            return number
+        """, StandardOpenOption.APPEND);
     String path = PythonScript.newest().orElseThrow().program().getParent() + ":" + System.getenv("PATH");
     List<String> arguments = new ArrayList<>(List.of("worker", "staff", "--at", python, "--processes", "1"));
     arguments.addAll(List.of(more));
@@ -61,6 +72,46 @@ class WorkerIT {
         Ended stopped = workers.terminate().ended();
         assertThat(stopped.code()).as("%s", stopped).isZero();
         assertThat(stopped.err()).isEmpty();
+      }
+    }
+  }
+
+  private HoldfastProcess call(String bridge, int number) throws Exception {
+    return HoldfastProcess.start(directory, Map.of(), "call", "--at", bridge, "workers", "call", "wait",
+        "[" + number + "]");
+  }
+
+  @Test
+  void theFirstSignalLetsACallFinishAndTheSecondDoesNot() throws Exception {
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
+      String ready = host.awaitLine("READY ");
+      String bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
+      String python = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
+      try (HoldfastProcess workers = work(python)) {
+        workers.awaitLine("READY staff-");
+        workers.awaitLine("READY staff-");
+        try (HoldfastProcess first = call(bridge, 1)) {
+          workers.awaitLine("waits 1");
+          workers.terminate().awaitError("processes finish their calls, for 30 s at most");
+          Files.writeString(directory.resolve("gate"), "open"); // waits until the function reads it
+          assertThat(first.ended().out()).containsExactly("1");
+          assertThat(workers.ended().code()).isZero();
+        }
+      }
+      Files.delete(directory.resolve("gate"));
+      Files.delete(directory.resolve("staff.py"));
+      try (HoldfastProcess workers = work(python, "--grace", "1000")) {
+        workers.awaitLine("READY staff-");
+        workers.awaitLine("READY staff-");
+        try (HoldfastProcess second = call(bridge, 2)) {
+          workers.awaitLine("waits 2");
+          List<ProcessHandle> started = workers.descendants();
+          workers.terminate().awaitError("for 1000 s at most");
+          assertThat(workers.terminate().ended().code()).isZero();
+          for (ProcessHandle each : started) {
+            each.onExit().get(DEADLINE_S, TimeUnit.SECONDS);
+          }
+        }
       }
     }
   }

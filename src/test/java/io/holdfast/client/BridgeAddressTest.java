@@ -3,6 +3,10 @@ package io.holdfast.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BridgeAddressTest {
@@ -22,6 +26,28 @@ class BridgeAddressTest {
   void aSingleHostIsItsOwnNext() {
     BridgeAddress only = BridgeAddress.of("one:1", "key");
     assertThat(only.next()).isSameAs(only);
+  }
+
+  @Test
+  void lineEndsAndAByteOrderMarkAroundAKeyAreNotPartOfIt() {
+    for (String given : List.of("k\ney", "k\ney\n", "\ufeffk\ney\r\n", "\r\n\nk\ney\n\n")) {
+      BridgeAddress.Key key = BridgeAddress.of("one", given).key();
+      assertThat(key.bytes()).asString(StandardCharsets.UTF_8).isEqualTo("k\ney");
+      assertThat(key.asGiven().map(BridgeAddress.Key::bytes).orElse(key.bytes())).asString(StandardCharsets.UTF_8)
+          .isEqualTo(given);
+    }
+  }
+
+  @Test
+  void whatIsMissingIsNamed() {
+    for (String empty : List.of("", "\n", "\ufeff\r\n")) {
+      assertThatThrownBy(() -> BridgeAddress.of("one", empty)).isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("'key' is empty");
+    }
+    assertThatThrownBy(() -> BridgeAddress.of("one", (String) null)).hasMessageContaining("'key' is null");
+    assertThatThrownBy(() -> BridgeAddress.of(null, "key")).hasMessageContaining("'address' is null");
+    assertThatThrownBy(() -> BridgeAddress.of("one", Path.of("no-such-file"))).isInstanceOf(UncheckedIOException.class)
+        .hasMessageContaining("no-such-file");
   }
 
   @Test

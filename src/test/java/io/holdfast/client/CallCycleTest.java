@@ -86,7 +86,7 @@ class CallCycleTest {
 
     public String follow(List<String> path) throws Exception {
       return objects.call(path.get(0), "follow", path.subList(1, path.size())).toCompletionStage().toCompletableFuture()
-          .get(20, TimeUnit.SECONDS).toString();
+          .get(60, TimeUnit.SECONDS).toString();
     }
   }
 

@@ -21,6 +21,7 @@ import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -262,6 +263,7 @@ class HostedObjectsTest {
     assertThat(failureOf(created)).isInstanceOf(TooLarge.class).hasMessageContaining("1000");
   }
 
+  @LongTest
   @Test
   void aHostKnowsAThousandClassesOfWorkers() throws Exception {
     String[] classes = IntStream.range(0, 1_001).mapToObj(i -> "C" + i).toArray(String[]::new);
@@ -301,13 +303,15 @@ class HostedObjectsTest {
     worker.takeCall();
     worker.die();
     assertThat(failureOf(running)).isInstanceOf(Unknown.class);
-    assertThat(failureOf(waiting)).isInstanceOf(ObjectGone.class);
-    assertThat(failureOf(bob.raiseSalary(3))).isInstanceOf(ObjectGone.class);
+    assertThat(failureOf(waiting)).isInstanceOfAny(ObjectGone.class, NoSuchObject.class); // while its name gets free
+    assertThat(failureOf(bob.raiseSalary(3))).isInstanceOfAny(ObjectGone.class, NoSuchObject.class);
     TestWorker next = TestWorker.attach(vertx, "next", List.of("Employee"));
     Future<Created> again = create("bob");
     next.make("1", "raise_salary");
     assertThat(await(again).created()).isTrue();
-    assertThat(failureOf(bob.raiseSalary(3))).isInstanceOf(ObjectGone.class);
+    Future<Double> atTheNext = bob.raiseSalary(3);
+    next.takeCall();
+    assertThat(atTheNext.isComplete()).isFalse();
   }
 
   @Test

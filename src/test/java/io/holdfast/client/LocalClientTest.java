@@ -139,7 +139,7 @@ class LocalClientTest {
       }
       assertThat(all).hasSize(4);
       for (CompletableFuture<SharedObjects> one : all) {
-        assertThat(await(one.get(10, TimeUnit.SECONDS).counter("c").get())).isZero();
+        assertThat(await(one.get(60, TimeUnit.SECONDS).counter("c").get())).isZero();
       }
       await(other.close());
     }

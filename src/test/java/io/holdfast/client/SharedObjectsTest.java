@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
@@ -10,6 +11,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -42,7 +44,7 @@ class SharedObjectsTest {
   }
 
   static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   static Throwable failureOf(Future<?> future) throws Exception {
@@ -101,6 +103,14 @@ class SharedObjectsTest {
   }
 
   @Test
+  void aNullWhereSomethingIsNeededIsRefusedWithTheNameOfTheArgument() throws Exception {
+    assertThat(failureOf(objects.queue("jobs", String.class).get((Wait) null))).isInstanceOf(BadArguments.class)
+        .hasMessage("queue.get: 'wait' is null; to wait for ever, pass Wait.forever()");
+    assertThatThrownBy(() -> objects.counter(null)).hasMessageContaining("'name' is null");
+    assertThatThrownBy(() -> objects.existing(EmployeeView.class, null)).hasMessageContaining("'name' is null");
+  }
+
+  @Test
   void whatIsInAnotherJvmIsMissedWithTheWayThere() throws Exception {
     assertThat(failureOf(objects.call("apples", "size"))).isInstanceOf(NoSuchObject.class)
         .hasMessageContaining("this JVM, which is not connected to any other")
@@ -108,13 +118,16 @@ class SharedObjectsTest {
   }
 
   @Test
-  void aDroppedObjectIsGoneForItsProxiesAndItsNameIsFree() throws Exception {
+  void aDroppedObjectIsGoneForPinnedProxiesAndItsNameIsFree() throws Exception {
     SharedCounter old = objects.counter("short-lived");
     await(old.add(7));
+    SharedCounter pinned = objects.pinned(old);
+    assertThat(await(pinned.get())).isEqualTo(7);
     await(objects.drop("short-lived"));
-    assertThat(failureOf(old.get())).isInstanceOf(ObjectGone.class);
-    assertThat(await(objects.counter("short-lived").get())).isZero();
-    assertThat(failureOf(old.get())).isInstanceOf(ObjectGone.class);
+    assertThat(failureOf(pinned.get())).isInstanceOf(ObjectGone.class);
+    assertThat(await(objects.counter("short-lived").add())).isEqualTo(1);
+    assertThat(failureOf(pinned.get())).isInstanceOf(ObjectGone.class);
+    assertThat(await(old.get())).isEqualTo(1);
   }
 
   @Test

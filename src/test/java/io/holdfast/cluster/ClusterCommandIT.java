@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast cluster} with real hosts. */
+@LongTest
 class ClusterCommandIT {
   private static final long DEADLINE_S = 60;
 
@@ -139,7 +140,6 @@ class ClusterCommandIT {
     assertCountedAlone(next.data(), next, 2);
   }
 
-  @LongTest
   @Test
   void aLostHostIsReplacedAndAMinorityKnowsThatItIsOne() throws Exception {
     cluster.add(3, "--expect", "3", "--declare", "hits=counter");
@@ -180,7 +180,6 @@ class ClusterCommandIT {
   }
 
   /** A removed host that comes back does not vote again, unless somebody says so. */
-  @LongTest
   @Test
   void aRemovedHostStaysRemovedWhenItRestarts() throws Exception {
     cluster.add(3, "--expect", "3", "--declare", "hits=counter");

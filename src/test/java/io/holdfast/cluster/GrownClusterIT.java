@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
 class GrownClusterIT {
-  private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/1/host");
+  private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
   private static final int LONG = (1 << 20) + 100; // characters of an item of the golden journal
 
   @TempDir

@@ -3,6 +3,7 @@ package io.holdfast.cluster;
 import io.holdfast.kit.HostJvm;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ public final class HostProcess {
   private final List<String> said = new ArrayList<>(); // on both outputs; guarded by this
   private int start; // where the lines of the latest start begin; guarded by this
   private Process process; // null before the first start
+  private String patches = ""; // a directory with classes that it uses instead of its own; empty for none
 
   /**
    * Starts nothing yet.
@@ -47,10 +49,18 @@ public final class HostProcess {
     return new HostProcess(directory, List.of(others));
   }
 
+  /** From its next start on, it is of another version. @param classes has those that differ; empty for none */
+  void replaceVersion(String classes) {
+    patches = classes;
+  }
+
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
     List<String> command = HostJvm.command("-Xmx256m");
+    if (!patches.isEmpty()) {
+      command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? patches + File.pathSeparator + each : each);
+    }
     command.addAll(List.of("serve", "--http", "off", "--data", data().toString()));
     command.addAll(arguments);
     Files.createDirectories(directory);

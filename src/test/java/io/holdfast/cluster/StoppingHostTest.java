@@ -27,14 +27,19 @@ import org.junit.jupiter.api.Test;
 class StoppingHostTest {
   private static final int CALLS = 1_000;
 
-  /** Remembers which calls ran, and takes a moment for each. */
+  /**
+   * Remembers which calls ran, and takes a moment for each. It does not finish the last ones: on a busy machine all
+   * could be answered before the host stops.
+   */
   public static final class Witness {
     private final Set<Integer> ran = ConcurrentHashMap.newKeySet();
 
     public Future<Integer> run(int call) {
       ran.add(call);
       Promise<Integer> answer = Promise.promise();
-      Vertx.currentContext().owner().setTimer(1, later -> answer.complete(call));
+      if (ran.size() < CALLS / 2) {
+        Vertx.currentContext().owner().setTimer(1, later -> answer.complete(call));
+      }
       return answer.future();
     }
   }
@@ -47,7 +52,7 @@ class StoppingHostTest {
       calls.add(client.call("witness", "run", i));
     }
     Vertx clock = Vertx.vertx();
-    await(LocalCluster.until(clock, "some calls run", Duration.ofSeconds(20), () -> witness.ran.size() > 20), "calls");
+    await(LocalCluster.until(clock, "some calls run", Duration.ofSeconds(60), () -> witness.ran.size() > 20), "calls");
     await(stop.get(), "the stop");
     await(Future.join(calls).otherwiseEmpty(), "the end of all calls");
     await(clock.close(), "the end of the clock");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.LongTest;
@@ -255,7 +256,7 @@ class ThreeHostsIT {
 
   @LongTest
   @Test
-  void aHostThatIsLeftAloneRefusesCallsAndLosesNothing() throws Exception {
+  void callsAtAHostThatIsLeftAloneWaitForOthersAndLoseNothing() throws Exception {
     HostProcess left = cluster.owner();
     List<HostProcess> others = cluster.others();
     try (CountingClient client = counting("left-alone", left)) {
@@ -264,15 +265,15 @@ class ThreeHostsIT {
       Calls.await(queue.putNowait("kept"), "an item");
       others.get(0).signal("KILL");
       others.get(1).signal("KILL");
-      long start = System.nanoTime();
       Future<Void> underWay = queue.putNowait("perhaps");
       assertThatThrownBy(() -> Calls.await(underWay, "a call")).isInstanceOfAny(Unavailable.class, Unknown.class);
-      long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      print("two of three hosts killed, refusal", ms);
-      assertThat(ms).isLessThan(LONGEST_CHANGE_MS);
-      assertThatThrownBy(() -> Calls.await(queue.putNowait("refused"), "a call")).isInstanceOf(Unavailable.class);
-      assertThatThrownBy(() -> Calls.await(queue.size(), "a read")).isInstanceOf(Unavailable.class)
-          .hasMessageContaining("cannot reach most hosts that vote; check the network, or start more hosts");
+      long start = System.nanoTime();
+      Future<Void> refused = queue.putNowait("refused"); // these two wait at the same time
+      // neither has run; which error comes first is a matter of milliseconds
+      assertThatThrownBy(() -> Calls.await(queue.size(), "a read")).isInstanceOfAny(Unavailable.class, Timeout.class);
+      assertThatThrownBy(() -> Calls.await(refused, "a call")).isInstanceOfAny(Unavailable.class, Timeout.class);
+      assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).as("seconds for another host to come")
+          .isGreaterThan(20);
       others.get(0).awaitExit();
       others.get(0).start();
       client.awaitAnswer();

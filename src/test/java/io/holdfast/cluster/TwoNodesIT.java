@@ -47,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two JVMs. The one that is killed has no vote, but an object in its memory, and sessions. */
+@LongTest
 class TwoNodesIT {
   private static final String QUEUE = "of-the-other";
   private static final byte[] KEY = {1, 2, 3};
@@ -99,7 +100,7 @@ class TwoNodesIT {
   @AfterEach
   void stop() throws Exception {
     if (other != null) {
-      other.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      other.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
     }
     cluster.close();
   }
@@ -186,7 +187,6 @@ class TwoNodesIT {
     return call.answer();
   }
 
-  @LongTest
   @Test
   void aCallToANodeThatIsPausedAndTakenForDeadMayStillRun() throws Exception {
     await(TestCall.call(survivor, QUEUE, "put", "a"), "put");

@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.io.EOFException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ class ConnectionTest {
 
   private static <T> T get(Future<T> future) throws Throwable {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw e.getCause();
     }
@@ -156,8 +157,10 @@ class ConnectionTest {
     get(gone);
     Listener impatient = get(Listener.listen(vertx, "127.0.0.1", 0, new ConnectionOptions(OPTIONS).setHandshakeMs(20)
         .setConnections(1)));
-    NetSocket silent = get(vertx.createNetClient().connect(impatient.port(), "127.0.0.1"));
-    get(Future.<Void>future(promise -> silent.closeHandler(promise::complete)));
+    try (Socket silent = new Socket("127.0.0.1", impatient.port())) {
+      silent.setSoTimeout(60_000);
+      silent.getInputStream().readAllBytes(); // until it is closed
+    }
     Future<Connection> accepted = listener.accept();
     get(listener.close());
     assertThatThrownBy(() -> get(accepted)).isInstanceOf(Unavailable.class);

@@ -56,14 +56,14 @@ class PythonConnectionIT {
     Vertx vertx = Vertx.vertx();
     try {
       Listener listener = Listener.listen(vertx, "127.0.0.1", 0, options).toCompletionStage().toCompletableFuture()
-          .get(10, TimeUnit.SECONDS);
+          .get(60, TimeUnit.SECONDS);
       serve(vertx, listener);
       for (Interpreter python : pythons) {
         List<String> lines = PythonScript.run(python, SCRIPT, listener.port(), KEY);
         assertThat(lines).as("%s", python).hasSize(python.isAtLeast(12) ? 6 : 2).endsWith("refused");
       }
     } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
   }
 }

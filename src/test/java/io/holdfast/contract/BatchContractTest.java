@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.client.Together;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.StaleToken;
@@ -14,6 +15,7 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -70,6 +72,35 @@ class BatchContractTest extends ContractHost {
       }
     }))).isInstanceOf(TooLarge.class);
     assertThat(await(counter.get())).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void severalObjectsChangeTogether(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    SharedQueue<String> jobs = objects.queue("together-jobs-" + entrance, String.class);
+    SharedQueue<String> done = objects.queue("together-done-" + entrance, String.class);
+    SharedCounter left = objects.counter("together-left-" + entrance);
+    await(left.add(1));
+    await(jobs.put("a"));
+    await(jobs.put("b"));
+    Consumer<Together> move = calls -> {
+      Future<String> job = calls.of(jobs).get();
+      calls.of(done).put(calls.result(job));
+      calls.must(calls.of(left).add(-1), ">=", 0);
+    };
+    assertThat(await(objects.together(move))).containsExactly("a", null, 0L);
+    assertThat(failureOf(objects.together(move))).isInstanceOfSatisfying(Failed.class,
+        failed -> assertThat(failed.type()).isEqualTo("RequirementError"));
+    assertThat(await(jobs.get())).isEqualTo("b");
+    assertThat(await(done.size())).isEqualTo(1);
+    assertThat(failureOf(objects.together(calls -> {
+      calls.of(objects.guarded(left, "lock", 2)).add(5);
+      calls.of(objects.lock("together-lock-" + entrance)).release();
+    }))).isInstanceOf(BadArguments.class).hasMessageContaining("can only look at locks");
+    assertThat(await(objects.together(calls -> calls.of(objects.guarded(left, "lock", 2)).add(5)))).containsExactly(5L);
+    assertThat(failureOf(objects.together(calls -> calls.of(objects.guarded(left, "lock", 1)).add(5))))
+        .isInstanceOf(StaleToken.class);
   }
 
   @ParameterizedTest

@@ -99,7 +99,8 @@ final class BusPath implements CallPath {
     }
     if (reply.failureCode() < 0) { // nobody listens there, so no host could say which of the two it is
       return target.incarnation() == CallTarget.ANY ? new HoldfastException.NoSuchObject(reply.getMessage())
-          : new HoldfastException.ObjectGone(reply.getMessage());
+          : new HoldfastException.ObjectGone("the object '" + target.name() + "' is gone; ask for the name again to "
+              + "get a new one");
     }
     ErrorCode code = ErrorCode.ofNumber(reply.failureCode());
     String message = reply.getMessage().substring(code.label().length() + 2);

@@ -27,7 +27,9 @@ final class CaseFormat {
       "waiting", Set.of(),
       "parked", Set.of("on"),
       "cancel", Set.of(),
-      "close", Set.of());
+      "close", Set.of(),
+      "deafen", Set.of(),
+      "lose", Set.of());
 
   private final String where;
   private final Set<String> saved = new HashSet<>();
@@ -105,8 +107,9 @@ final class CaseFormat {
           .forEach(this::startedCall);
       case "parked" -> check(step.get("parked") instanceof Integer count && count >= 0, "'parked' is a number");
       case "cancel" -> startedCall(step.get("cancel"));
+      case "deafen" -> text(step.get("deafen"), "deafen");
       default -> {
-        String client = text(step.get("close"), "close");
+        String client = text(step.get(verb), verb);
         started.forEach((call, by) -> {
           if (by.equals(client)) {
             ended.add(call);

@@ -1,5 +1,8 @@
 package io.holdfast.contract;
 
+import io.holdfast.bridge.CuttingProxy;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.BridgePath;
 import io.holdfast.client.CallPath;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
@@ -12,6 +15,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,23 +31,38 @@ import java.util.function.Supplier;
 
 /** Runs one case through one entrance, step by step, each step done before the next begins. */
 final class CaseRun {
-  private static final long PATIENCE_S = 10;
+  private static final long PATIENCE_S = 60;
   private static final String HOST_NAME = "";
   private static final AtomicLong RUNS = new AtomicLong();
 
   private final ContractCase run;
   private final String through;
   private final Supplier<CallPath> connect;
+  private final Network network;
   private final boolean tellsArguments;
   private final long number = RUNS.incrementAndGet();
   private final Map<String, CaseClient> clients = new LinkedHashMap<>();
+  private final Map<String, CuttingProxy> proxies = new HashMap<>(); // of the clients that lose their connections
   private final Map<String, Value> saved = new HashMap<>();
   private final Map<String, CaseClient.Pending> started = new HashMap<>();
   private final Map<String, CaseClient> starters = new HashMap<>();
   private final Pattern pattern = new Pattern(this::standIn);
   private int step;
 
-  private CaseRun(ContractCase run, String through, Supplier<CallPath> connect, boolean tellsArguments) {
+  /** Leads to a bridge, for clients that lose their connections. */
+  record Network(Vertx vertx, int port, byte[] key) {
+    private CuttingProxy proxy() {
+      return ContractHost.await(new CuttingProxy(vertx, port).open());
+    }
+
+    private CallPath connect(CuttingProxy through) {
+      return ContractHost.await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", through.port(), key)));
+    }
+  }
+
+  private CaseRun(ContractCase run, String through, Supplier<CallPath> connect, Network network,
+      boolean tellsArguments) {
+    this.network = network;
     this.run = run;
     this.through = through;
     this.connect = connect;
@@ -56,12 +75,19 @@ final class CaseRun {
    * @param tellsArguments whether the entrance hands on the arguments of an object's own exception
    */
   static void of(ContractCase run, String through, Supplier<CallPath> connect, boolean tellsArguments) {
-    CaseRun now = new CaseRun(run, through, connect, tellsArguments);
+    of(run, through, connect, null, tellsArguments);
+  }
+
+  /** As above, for cases that may break connections. */
+  static void of(ContractCase run, String through, Supplier<CallPath> connect, Network network,
+      boolean tellsArguments) {
+    CaseRun now = new CaseRun(run, through, connect, network, tellsArguments);
     try {
       now.makeObjects();
       now.steps();
     } finally {
       now.clients.values().forEach(client -> ContractHost.await(client.path().close()));
+      now.proxies.values().forEach(proxy -> ContractHost.await(proxy.close()));
     }
   }
 
@@ -96,6 +122,11 @@ final class CaseRun {
             Arguments.none(), null, null), Map.of("$has", Map.of("waiting", each.get("parked"))));
       } else if (each.containsKey("cancel")) {
         started.get(each.get("cancel")).cancel();
+      } else if (each.containsKey("deafen")) {
+        proxies.get(each.get("deafen")).swallow(true);
+      } else if (each.containsKey("lose")) {
+        proxies.get(each.get("lose")).refuse(true);
+        proxies.get(each.get("lose")).cut();
       } else {
         ContractHost.await(client((String) each.get("close")).path().close());
       }
@@ -134,7 +165,8 @@ final class CaseRun {
   }
 
   private CaseClient client(String name) {
-    return clients.computeIfAbsent(name, first -> new CaseClient(connect.get()));
+    return clients.computeIfAbsent(name, first -> new CaseClient(run.lostClients().contains(name)
+        ? network.connect(proxies.computeIfAbsent(name, own -> network.proxy())) : connect.get()));
   }
 
   /** Of the object with that alias, in this run. */

@@ -41,8 +41,10 @@ class ClusterContractTest {
 
   @TestFactory
   Stream<DynamicTest> everyCaseHoldsThroughAnotherHost() {
-    return ContractCase.all().stream().map(each -> DynamicTest.dynamicTest(each.file() + ": " + each.name(), () ->
+    return ContractCase.all().stream().map(each ->
+        DynamicTest.dynamicTest(each.file() + ": " + each.name(), () ->
         CaseRun.of(each, "ELSEWHERE", () -> await(BridgePath.connect(client,
-            BridgeAddress.of("127.0.0.1", bridge.port(), KEY)), "a client"), true)));
+            BridgeAddress.of("127.0.0.1", bridge.port(), KEY)), "a client"),
+            new CaseRun.Network(client, bridge.port(), KEY), true)));
   }
 }

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -75,7 +78,12 @@ record ContractCase(String file, String name, String type, Map<String, Object> o
 
   /** Whether its outcome is another when connections break: time is spent on connecting, and reads run again. */
   boolean needsConnections() {
-    return lossless || steps.stream().anyMatch(step -> step.containsKey("timeout"));
+    return lossless || !lostClients().isEmpty() || steps.stream().anyMatch(step -> step.containsKey("timeout"));
+  }
+
+  /** The clients whose connections the case breaks. */
+  Set<String> lostClients() {
+    return steps.stream().map(step -> (String) step.get("lose")).filter(Objects::nonNull).collect(Collectors.toSet());
   }
 
   boolean isOfHost() {

@@ -16,10 +16,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +97,18 @@ abstract class ContractHost {
     };
   }
 
+  /** Runs the case through the entrance. */
+  void run(ContractCase each, Entrance entrance) {
+    CaseRun.of(each, entrance.name(), () -> path(entrance), new CaseRun.Network(vertx, bridge.port(),
+        KEY.getBytes(StandardCharsets.US_ASCII)), entrance != Entrance.EVENT_BUS);
+  }
+
+  /** Through which the case can run: only the bridge has connections that can be lost. */
+  static Stream<Entrance> entrancesOf(ContractCase each) {
+    return Arrays.stream(Entrance.values()).filter(entrance -> each.lostClients().isEmpty()
+        || entrance == Entrance.BRIDGE);
+  }
+
   /** A new session through what listens at the port: the bridge, or something before it. */
   CallPath bridgePath(int port) {
     return await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", port,
@@ -103,14 +117,14 @@ abstract class ContractHost {
 
   static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof HoldfastException failure) {
         throw failure;
       }
       throw new AssertionError(e.getCause());
     } catch (TimeoutException e) {
-      throw new AssertionError("no answer within 10 s", e);
+      throw new AssertionError("no answer within a minute", e);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -1,6 +1,5 @@
 package io.holdfast.contract;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +17,7 @@ class ContractTest extends ContractHost {
     Map<String, List<ContractCase>> byFile = ContractCase.all().stream()
         .collect(Collectors.groupingBy(ContractCase::file, LinkedHashMap::new, Collectors.toList()));
     return byFile.entrySet().stream().map(file -> DynamicContainer.dynamicContainer(file.getKey(),
-        file.getValue().stream().flatMap(each -> Arrays.stream(Entrance.values()).map(entrance ->
+        file.getValue().stream().flatMap(each -> entrancesOf(each).map(entrance ->
             DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () -> run(each, entrance))))));
-  }
-
-  private void run(ContractCase each, Entrance entrance) {
-    CaseRun.of(each, entrance.name(), () -> path(entrance), entrance != Entrance.EVENT_BUS);
   }
 }

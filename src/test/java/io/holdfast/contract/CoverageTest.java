@@ -56,7 +56,8 @@ class CoverageTest {
   }
 
   private void read(String type, String operation, Object args) {
-    String owner = ObjectOperations.MODEL.find(operation) != null ? OF_EVERY_OBJECT : type;
+    boolean isOfObjects = ObjectOperations.MODEL.find(operation) != null && !type.equals(ContractCase.HOST);
+    String owner = isOfObjects ? OF_EVERY_OBJECT : type;
     called.add(owner + "." + operation);
     if (args instanceof Map<?, ?> named) {
       named.keySet().forEach(parameter -> called.add(parameter(owner, operation, (String) parameter)));

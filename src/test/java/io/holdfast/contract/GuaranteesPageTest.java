@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 class GuaranteesPageTest extends ContractHost {
   private static final java.util.regex.Pattern EXAMPLE = java.util.regex.Pattern.compile("(?s)```json\n(.*?)```");
   private static final java.util.regex.Pattern SECTION = java.util.regex.Pattern.compile("(?m)^## (.+)$");
-  private static final java.util.regex.Pattern LINK = java.util.regex.Pattern.compile("\\(#([^)]+)\\)");
+  private static final java.util.regex.Pattern LINK = java.util.regex.Pattern.compile("(?m)^- \\[.*]\\(#([^)]+)\\)$");
 
   private static String page() {
     try {
@@ -37,9 +36,8 @@ class GuaranteesPageTest extends ContractHost {
 
   @TestFactory
   Stream<DynamicTest> everyExampleHoldsThroughEveryEntrance() {
-    return examples().stream().flatMap(each -> Arrays.stream(Entrance.values()).map(entrance ->
-        DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () ->
-            CaseRun.of(each, entrance.name(), () -> path(entrance), entrance != Entrance.EVENT_BUS))));
+    return examples().stream().flatMap(each -> entrancesOf(each).map(entrance ->
+        DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () -> run(each, entrance))));
   }
 
   @Test

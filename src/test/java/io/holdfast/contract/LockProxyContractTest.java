@@ -29,6 +29,11 @@ class LockProxyContractTest extends ContractHost {
     Grant grant = await(lock.lease(40, Wait.forever())).orElseThrow();
     assertThat(grant.leaseMs()).isEqualTo(40);
     assertThat(await(lock.lost(grant))).isEqualTo(HoldEnd.EXPIRED);
+    SharedCounter stock = objects.counter("stock-" + entrance);
+    assertThat(await(stock.get())).isZero();
+    assertThat(failureOf(objects.guarded(stock, lock, grant.token()).add(5))).isInstanceOf(NotOwner.class)
+        .hasMessageContaining("was lost: expired");
+    assertThat(await(stock.get())).isZero();
     SharedLock other = objects.lock("told-" + entrance);
     await(other.acquire()); // the host gives the lock away a little later than the client counts
     await(other.release());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
-  private static final int SECONDS = 180;
+  private static final int SECONDS = 600;
 
   private static List<PythonScript.Interpreter> pythons() {
     List<PythonScript.Interpreter> all = new ArrayList<>(PythonScript.all());
@@ -49,7 +49,7 @@ class PythonClientIT extends ContractHost {
     }
   }
 
-  /** Also what its users see: the example. */
+  /** Also what its users see: the example, the guide, and their own annotations. */
   @LongTest
   @Test
   void itsTypesAreRight() throws IOException {
@@ -58,6 +58,8 @@ class PythonClientIT extends ContractHost {
         "clients/python"), mypy.folder().resolve("bin").resolve("mypy"), "--strict", "--explicit-package-bases",
         "--cache-dir", "target/mypy", "clients/python/holdfast", "examples/python-client/seats.py"))
         .last().asString().startsWith("Success");
+    PythonScript.unittest(mypy.python(), Map.of("HOLDFAST_TEST_MYPY", mypy.folder().toString()), SECONDS,
+        "tests.test_types");
   }
 
   /** Without the tests that say the same on each version. */

@@ -217,7 +217,7 @@ class TypedProxyContractTest extends ContractHost {
     await(queue.size());
     Promise<Void> signal = Promise.promise();
     Future<Long> parked = objects.cancelledBy(queue, signal.future()).get();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!await(objects.describe("cancel-" + entrance)).get("waiting").equals(Value.of(1))) { // another caller's way
       assertThat(System.nanoTime()).as("the get is not parked yet").isLessThan(deadline);
     }
@@ -230,14 +230,54 @@ class TypedProxyContractTest extends ContractHost {
 
   @ParameterizedTest
   @EnumSource
-  void anOldProxyNeverMeansTheNextObjectOfTheName(Entrance entrance) {
+  void aProxyMeansTheNameAndAPinnedOneItsObject(Entrance entrance) {
     SharedObjects objects = connect(entrance);
     String name = "dropped-" + entrance;
-    SharedCounter old = objects.counter(name);
-    await(old.add(5));
+    SharedCounter hits = objects.counter(name);
+    await(hits.add(5));
+    SharedCounter pinned = objects.pinned(hits);
+    assertThat(await(pinned.get())).isEqualTo(5);
     await(objects.drop(name));
-    assertThat(await(objects.counter(name).get())).isZero();
-    assertThat(failureOf(old.get())).isInstanceOf(ObjectGone.class);
+    List<Future<Long>> all = List.of(hits.add(), hits.add(), hits.add()); // the first of them makes it again
+    assertThat(all.stream().map(each -> await(each))).containsExactly(1L, 2L, 3L);
+    assertThat(await(objects.counter(name).get())).isEqualTo(3);
+    assertThat(failureOf(pinned.get())).isInstanceOf(ObjectGone.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aNextObjectThatDoesNotMatchIsRefusedAsByAFirstCall(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    String name = "replaced-" + entrance;
+    SharedCounter counter = objects.counter(name);
+    SharedQueue<Value> queue = objects.queue("options-" + entrance, Value.class, DictValue.of("maxsize", 3));
+    await(counter.add());
+    await(queue.size());
+    await(objects.drop(name));
+    await(objects.drop("options-" + entrance));
+    await(objects.lock(name).locked());
+    await(objects.queue("options-" + entrance, Value.class, DictValue.of("maxsize", 4)).size());
+    assertThat(failureOf(counter.add())).isInstanceOf(WrongType.class).hasMessageContaining("is a lock, not a counter");
+    assertThat(failureOf(queue.size())).isInstanceOf(WrongType.class).hasMessageContaining("maxsize=4, not 3");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCallThatWaitsEndsWithItsObjectAndALaterOneWaitsInTheNext(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    String name = "waiting-" + entrance;
+    SharedQueue<String> queue = objects.queue(name, String.class);
+    await(queue.size());
+    Future<String> waiting = queue.get();
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    while (!await(objects.describe(name)).get("waiting").equals(Value.of(1))) {
+      assertThat(System.nanoTime()).as("the get is not parked yet").isLessThan(deadline);
+    }
+    await(objects.drop(name));
+    assertThat(failureOf(waiting)).isInstanceOf(ObjectGone.class);
+    Future<String> later = queue.get();
+    await(objects.queue(name, String.class).put("x"));
+    assertThat(await(later)).isEqualTo("x");
   }
 
   @ParameterizedTest

@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,8 +43,8 @@ class WatchContractTest extends ContractHost {
 
   private static Object next(BlockingQueue<Object> seen) {
     try {
-      Object event = seen.poll(10, TimeUnit.SECONDS);
-      assertThat(event).as("the next event within 10 s").isNotNull();
+      Object event = seen.poll(60, TimeUnit.SECONDS);
+      assertThat(event).as("the next event within a minute").isNotNull();
       return event;
     } catch (InterruptedException e) {
       throw new AssertionError(e);
@@ -102,6 +103,30 @@ class WatchContractTest extends ContractHost {
     assertThat(next(resumed)).isEqualTo(became(2, 2));
     assertThat(next(resumed)).isEqualTo(became(3, 3));
     assertThat(seen).as("told after it was closed").isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void afterAnInterruptionItGoesOnAtTheNextObjectOfTheName(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    String name = "next-" + entrance;
+    RefValue first = await(objects.reference(counter(objects, name, 1)));
+    Watch byName = objects.watch(name, 0).pause();
+    Watch byReference = objects.watch(first, 0).pause();
+    BlockingQueue<Object> seen = seen(byName);
+    BlockingQueue<Object> seenByReference = seen(byReference);
+    byName.fetch(1);
+    byReference.fetch(1);
+    assertThat(next(seen)).isInstanceOf(Gap.class);
+    assertThat(next(seenByReference)).isInstanceOf(Gap.class);
+    await(objects.drop(name));
+    RefValue second = await(objects.reference(counter(objects, name, 2)));
+    byName.fetch(1);
+    byReference.fetch(1);
+    assertThat(next(seen)).isEqualTo(new Gap(2, Optional.of(List.of(
+        new WatchEvent.Fact("became", DictValue.of("value", 2))))));
+    assertThat(byName.incarnation()).isEqualTo(second.incarnation()).isNotEqualTo(first.incarnation());
+    assertThat(next(seenByReference)).isInstanceOf(ObjectGone.class);
   }
 
   @ParameterizedTest

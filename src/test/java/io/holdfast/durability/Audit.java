@@ -30,7 +30,7 @@ final class Audit {
     this.withoutMark = withoutMark;
     this.objects = objects;
     this.history = history;
-    client = new JavaClient(objects);
+    client = new JavaClient(objects, false);
   }
 
   /** Reads every object and drains the queue; all of it goes into the history. @return what is wrong with the marks */

@@ -29,7 +29,7 @@ class ClusterFaultsIT {
   private static final long SECONDS_OF_A_RUN = 60;
   private static final long SHORT_LEASE_MS = 1_500;
   private static final Kind THREE_HOSTS = (vertx, directory, arguments, random, log) ->
-      new ThreeHosts(directory, arguments, random, log, Set.of(), "");
+      new ThreeHosts(directory, arguments, random, log, Set.of(), "").withStockClients();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

@@ -8,6 +8,14 @@ interface CrashClient {
   /** Never fails: what can go wrong is an outcome. */
   CompletableFuture<Outcome> call(Request request);
 
+  /**
+   * Whether what it takes may return later: it confirms answers, and its session may end before a confirmation arrives.
+   * The models know no such step, so it leaves taking to others.
+   */
+  default boolean mayLoseConfirmations() {
+    return false;
+  }
+
   /** The session that calls are made in now. */
   String session();
 

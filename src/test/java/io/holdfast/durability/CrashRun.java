@@ -122,6 +122,7 @@ final class CrashRun {
       progress.stop();
       awaitWorkers();
       List<String> findings = new ArrayList<>(progress.findings());
+      findings.addAll(host.findings());
       if (plan.keeps && progress.lostSessions().get() > 0) {
         findings.add(progress.lostSessions() + " sessions could not be resumed, within their lease");
       }
@@ -218,7 +219,7 @@ final class CrashRun {
     for (int i = 0; i < SHARED_SESSIONS; i++) {
       SharedObjects objects = connect(plan.leaseMs);
       for (int j = 0; j < WORKERS_OF_A_SESSION; j++) {
-        start("java" + i + j, new JavaClient(objects), false);
+        start("java" + i + j, new JavaClient(objects, plan.leaseMs < LONG_LEASE_MS), false);
       }
     }
     for (int i = 0; i < BARE_CLIENTS; i++) {
@@ -229,7 +230,7 @@ final class CrashRun {
     for (int i = 0; i < READERS; i++) {
       SharedObjects objects = connect(plan.leaseMs);
       for (int j = 0; j < WORKERS_OF_A_SESSION; j++) {
-        start("reader" + i + j, new JavaClient(objects), true);
+        start("reader" + i + j, new JavaClient(objects, plan.leaseMs < LONG_LEASE_MS), true);
       }
     }
   }

@@ -24,10 +24,12 @@ final class JavaClient implements CrashClient {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final SharedObjects objects;
+  private final boolean mayLoseSession;
   private volatile SharedLock turn;
   private volatile SharedDict<Value, Value> ledger;
 
-  JavaClient(SharedObjects objects) {
+  JavaClient(SharedObjects objects, boolean mayLoseSession) {
+    this.mayLoseSession = mayLoseSession;
     this.objects = objects;
     forgetObjects();
   }
@@ -36,6 +38,11 @@ final class JavaClient implements CrashClient {
   public void forgetObjects() {
     turn = objects.within(objects.lock(Objects.TURN), PATIENCE);
     ledger = objects.within(objects.dict(Objects.LEDGER), PATIENCE);
+  }
+
+  @Override
+  public boolean mayLoseConfirmations() {
+    return mayLoseSession;
   }
 
   @Override

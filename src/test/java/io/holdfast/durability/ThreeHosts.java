@@ -3,6 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.PythonScript;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,13 +26,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A cluster of three hosts on a network of their own. To be killed is to meet a fault: mostly one host does, the owner
- * more often than others, and sometimes two or all of them do.
+ * A cluster of three hosts on a network of their own, and a fourth one without a vote, which only passes calls on. To
+ * be killed is to meet a fault: mostly one host does, the owner more often than others, and sometimes two or all do.
  */
 final class ThreeHosts implements Victim {
-  private static final int HOSTS = 3;
+  private static final int VOTERS = 3;
+  private static final int HOSTS = VOTERS + 1;
   private static final long DEADLINE_S = 120;
   private static final int BRIDGE = 7870;
+  private static final int PYTHON = 7871;
   private static final int CLUSTER = 7880;
   private static final int LONGEST_FAULT_MS = 4_000;
   private static final int LOST_PERCENT = 30;
@@ -54,7 +57,9 @@ final class ThreeHosts implements Victim {
     /** It does not hear other hosts. */
     DEAF,
     /** Its network loses packets. */
-    LOSSY
+    LOSSY,
+    /** No byte is left on its disk. */
+    FULL
   }
 
   private static final class Member {
@@ -70,10 +75,12 @@ final class ThreeHosts implements Victim {
   private final Set<Fault> faults;
   private final String patches;
   private final HostNetwork network = HostNetwork.open(HOSTS);
+  private final SmallDisks disks;
   private final List<Member> members = Stream.generate(Member::new).limit(HOSTS).toList();
   private final AtomicInteger next = new AtomicInteger();
   private volatile List<InetSocketAddress> running = List.of();
   private volatile CompletableFuture<Void> up = new CompletableFuture<>();
+  private final List<Process> stockClients = new ArrayList<>(); // of Python, one at each host
   private boolean faulty;
 
   /**
@@ -92,6 +99,10 @@ final class ThreeHosts implements Victim {
     this.random = random;
     this.log = log;
     Files.writeString(directory.resolve("secret"), "the secret of the hosts in these tests\n");
+    disks = SmallDisks.mount(IntStream.range(0, VOTERS).mapToObj(this::data).toList());
+    if (!disks.areThere()) {
+      log.accept("no disk can be mounted, so none is full; other faults happen");
+    }
     if (!network.canLosePackets()) {
       log.accept("nft is not installed, so no packets are lost at random; other faults happen");
     }
@@ -138,6 +149,7 @@ final class ThreeHosts implements Victim {
       faulty = false;
     }
     network.heal();
+    disks.heal();
     for (int i = 0; i < HOSTS; i++) {
       Member member = members.get(i);
       if (member.paused) {
@@ -180,13 +192,19 @@ final class ThreeHosts implements Victim {
       java.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? patches + File.pathSeparator + each : each);
     }
     command.addAll(java);
-    command.addAll(List.of("serve", "--python", "off", "--http", "off",
-        "--data", "data-" + host, "--bridge", network.address(host) + ":" + BRIDGE,
-        "--cluster", network.address(host) + ":" + CLUSTER, "--join", seeds, "--expect", String.valueOf(HOSTS),
+    command.addAll(List.of("serve", "--python", network.address(host) + ":" + PYTHON, "--http", "off",
+        "--declare", "appended" + host + "=list",
+        "--bridge", network.address(host) + ":" + BRIDGE,
+        "--cluster", network.address(host) + ":" + CLUSTER, "--join", seeds, "--expect", String.valueOf(VOTERS),
         "--cluster-secret-file", "secret"));
+    command.addAll(host < VOTERS ? List.of("--data", data(host).getFileName().toString()) : List.of("--in-memory"));
     command.addAll(arguments);
     return HoldfastProcess.startCommand(directory,
         Map.of("HOLDFAST_AUTHKEY", new String(RawClient.KEY, StandardCharsets.UTF_8)), command);
+  }
+
+  private Path data(int host) {
+    return directory.resolve("data-" + host);
   }
 
   private Path log(int host) {
@@ -214,7 +232,8 @@ final class ThreeHosts implements Victim {
   @Override
   public void kill() throws Exception {
     List<Fault> possible = Stream.of(Fault.values()).filter(each -> faults.isEmpty() || faults.contains(each))
-        .filter(each -> each != Fault.LOSSY || network.canLosePackets()).toList();
+        .filter(each -> each != Fault.LOSSY || network.canLosePackets())
+        .filter(each -> each != Fault.FULL || disks.areThere()).toList();
     Fault fault = possible.get(random.nextInt(possible.size()));
     List<Integer> hosts = new ArrayList<>(IntStream.range(0, HOSTS).boxed().toList());
     Collections.shuffle(hosts, random);
@@ -240,6 +259,14 @@ final class ThreeHosts implements Victim {
     }
   }
 
+  /** As in a power cut. */
+  void killAll() throws Exception {
+    for (int host = 0; host < HOSTS; host++) {
+      strike(host, Fault.KILLED);
+    }
+    announce();
+  }
+
   private void strike(int host, Fault fault) throws Exception {
     Member member = members.get(host);
     switch (fault) {
@@ -254,6 +281,7 @@ final class ThreeHosts implements Victim {
       }
       case UNPLUGGED -> network.unplug(host);
       case LOSSY -> network.lose(host, LOST_PERCENT);
+      case FULL -> disks.fill(data(host));
       default -> {
         for (int other = 0; other < HOSTS; other++) {
           if (other != host && fault != Fault.DEAF) {
@@ -268,6 +296,31 @@ final class ThreeHosts implements Victim {
   }
 
   // ---------------------------------------------------------------- clients
+
+  /** Each host gets an unmodified Python client on its own machine. */
+  ThreeHosts withStockClients() throws IOException {
+    for (int i = 0; i < HOSTS && PythonScript.newest().isPresent(); i++) {
+      List<String> command = new ArrayList<>(network.on(i));
+      command.addAll(List.of(PythonScript.newest().get().program().toString(), "src/test/python/stock_appends.py",
+          network.address(i) + ":" + PYTHON, new String(RawClient.KEY, StandardCharsets.UTF_8), "appended" + i));
+      stockClients.add(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+    }
+    return this;
+  }
+
+  @Override
+  public List<String> findings() throws Exception {
+    List<String> findings = new ArrayList<>();
+    for (Process client : stockClients) {
+      client.getOutputStream().close();
+      if (client.waitFor(DEADLINE_S, TimeUnit.SECONDS) && client.exitValue() == 0) {
+        client.inputReader().lines().forEach(findings::add);
+      } else {
+        findings.add("the Python client of host " + stockClients.indexOf(client) + " could not read its list");
+      }
+    }
+    return findings;
+  }
 
   private synchronized void announce() {
     running = IntStream.range(0, HOSTS).filter(i -> members.get(i).process != null
@@ -318,6 +371,8 @@ final class ThreeHosts implements Victim {
   @Override
   public void close() {
     members.stream().filter(member -> member.process != null).forEach(member -> member.process.close());
+    stockClients.forEach(Process::destroyForcibly);
     network.close();
+    disks.close();
   }
 }

@@ -32,6 +32,11 @@ interface Victim extends AutoCloseable {
     return 0;
   }
 
+  /** Ends the clients that it has started itself. @return what they have found to be wrong */
+  default List<String> findings() throws Exception {
+    return List.of();
+  }
+
   @Override
   void close();
 }

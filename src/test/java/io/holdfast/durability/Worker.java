@@ -78,7 +78,9 @@ final class Worker {
           : Request.of(random.nextBoolean() ? Objects.VISITS : Objects.GAUGE, "get"));
     }
     String unique = name + "-" + ++made;
-    return switch (random.nextInt(12)) {
+    int drawn = random.nextInt(12);
+    boolean takes = drawn == 4 || drawn == 8 || drawn == 9;
+    return switch (takes && client.mayLoseConfirmations() ? 0 : drawn) {
       case 0 -> attempt(random.nextInt(4) == 0 ? Request.of(Objects.VISITS, "get")
           : Request.of(Objects.VISITS, "add", 1L));
       case 1 -> attempt(gauge());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations.ClusterHost;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,17 +52,31 @@ class ClusterControlTest {
     assertKept(List.of(OWNER, WITHOUT_VOTE), WITHOUT_VOTE, "does not vote");
   }
 
+  private static String summary(List<ClusterHost> hosts, boolean available, int spare) {
+    return ClusterControl.summary(hosts, available, spare, Map.of());
+  }
+
+  @Test
+  void theSummaryNamesAHostWhoseDiskIsFull() {
+    List<ClusterHost> hosts = List.of(OWNER, VOTER, host("abc3", 3, true, true, false));
+    assertThat(ClusterControl.summary(hosts, true, 0, Map.of("abc3", "its disk is full")))
+        .contains("does not survive the loss of another host").contains("host abc3 (10.0.0.3:7880) keeps no copy now, "
+            + "because its disk is full").contains("free some space");
+    assertThat(ClusterControl.summary(hosts, true, 1, Map.of("abc3", "its disk is full")))
+        .contains("survives the loss of any one host: host abc3");
+  }
+
   @Test
   void theSummarySaysWhatMayBeLostAndWhatToDo() {
     ClusterHost third = host("abc3", 3, true, true, false);
-    assertThat(ClusterControl.summary(List.of(OWNER, VOTER, third), true, 1)).contains("survives the loss of any one");
-    assertThat(ClusterControl.summary(List.of(OWNER, VOTER, AWAY), true, 0)).contains("does not survive")
+    assertThat(summary(List.of(OWNER, VOTER, third), true, 1)).contains("survives the loss of any one");
+    assertThat(summary(List.of(OWNER, VOTER, AWAY), true, 0)).contains("does not survive")
         .contains("2 of 3 hosts that vote are there").contains("Start the missing host");
-    assertThat(ClusterControl.summary(List.of(OWNER, VOTER), true, 0)).contains("takes three").contains("--join");
-    assertThat(ClusterControl.summary(List.of(OWNER, WITHOUT_VOTE), true, 0)).contains("holdfast cluster add");
-    assertThat(ClusterControl.summary(List.of(AWAY, host("x", 5, false, true, false), VOTER), false, 0))
+    assertThat(summary(List.of(OWNER, VOTER), true, 0)).contains("takes three").contains("--join");
+    assertThat(summary(List.of(OWNER, WITHOUT_VOTE), true, 0)).contains("holdfast cluster add");
+    assertThat(summary(List.of(AWAY, host("x", 5, false, true, false), VOTER), false, 0))
         .contains("No majority: 1 of 3").contains("2 are needed");
-    assertThat(ClusterControl.summary(List.of(VOTER, third), false, 0)).contains("No host owns the objects now");
-    assertThat(ClusterControl.summary(List.of(WITHOUT_VOTE), false, 0)).contains("has not begun");
+    assertThat(summary(List.of(VOTER, third), false, 0)).contains("No host owns the objects now");
+    assertThat(summary(List.of(WITHOUT_VOTE), false, 0)).contains("has not begun");
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.cluster.ClusterState;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,11 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hosts that find each other, but do not belong together. */
 class ClusterMembersTest {
@@ -69,38 +75,24 @@ class ClusterMembersTest {
     first.listen(changes::incrementAndGet);
     Vertx vertx = join(options("the secret of them all"));
     ClusterMembers second = members(vertx);
-    await(LocalCluster.until(vertx, "both see each other", Duration.ofSeconds(10),
+    await(LocalCluster.until(vertx, "both see each other", Duration.ofSeconds(60),
         () -> changes.get() > 0 && first.nodes().size() == 2 && second.nodes().equals(first.nodes())), "membership");
     assertThat(second.refusal()).isEmpty();
     await(vertx.close(), "the end of the second");
-    await(LocalCluster.until(STARTED.get(0), "the second has left", Duration.ofSeconds(10),
+    await(LocalCluster.until(STARTED.get(0), "the second has left", Duration.ofSeconds(60),
         () -> first.nodes().size() == 1), "membership");
     first.stop();
   }
 
   private static void isRefused(ClusterOptions options, String why) {
-    Vertx vertx = join(options);
-    assertThat(members(vertx).refusal()).hasValueSatisfying(refusal ->
-        assertThat(refusal).contains("the host at " + seed + " has another " + why + "; start this one with the same"));
-    assertThatThrownBy(() -> await(Host.start(vertx, new HostOptions()), "a host")).isInstanceOf(Denied.class)
-        .hasMessageContaining("has another " + why);
-    assertThat(first.nodes()).as("those that the first one talks to").hasSize(1);
+    assertThatThrownBy(() -> join(options)).isInstanceOf(Denied.class).hasMessageContaining(
+        "the host at " + seed + " has another " + why + "; start this one with the same");
     assertThat(first.refusal()).as("the later host is wrong, not the first").isEmpty();
-    await(vertx.close(), "the end of the refused one");
   }
 
   @Test
   void aHostWithAnotherSecretIsRefused() {
     isRefused(options("the secret of others"), "cluster secret");
-  }
-
-  @Test
-  void aRefusedHostKeepsNobodyOut() {
-    Vertx refused = join(options("the secret of others"));
-    Vertx right = join(options("the secret of them all"));
-    assertThat(members(refused).refusal()).isPresent();
-    assertThat(members(right).refusal()).isEmpty();
-    await(Future.join(refused.close(), right.close()), "the end of both");
   }
 
   @Test
@@ -112,6 +104,33 @@ class ClusterMembersTest {
   void aHostForOtherClientsIsRefused() {
     isRefused(options("the secret of them all").addCheck("authkey", "another key"), "authkey");
     isRefused(options("the secret of them all").addCheck("users file", "[ann]"), "users file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1, true", "3, 2, true", "9, 3, false", "1, 1, false", ", , false"})
+  void aHostBelongsToThoseWhoseMessagesItUnderstands(String latest, String least, boolean fits) {
+    Config config = ClusterConfig.of(options("the secret of them all").addSeed(seed));
+    Map<String, String> attributes = config.getMemberAttributeConfig().getAttributes();
+    attributes.put("__vertx.nodeId", "of-another-version");
+    attributes.computeIfPresent("holdfast.protocol", (protocol, own) -> latest);
+    attributes.computeIfPresent("holdfast.protocol.least", (protocol, own) -> least);
+    HazelcastInstance other = Hazelcast.newHazelcastInstance(config);
+    assertThat(members(STARTED.get(0)).nodes().contains("of-another-version")).isEqualTo(fits);
+    other.shutdown();
+  }
+
+  @Test
+  void aHostThatDoesNotUnderstandTheOthersSaysWhatToDo() {
+    Config config = ClusterConfig.of(options("the secret of them all"));
+    config.getMemberAttributeConfig().setAttribute("holdfast.protocol.least", "9").setAttribute("holdfast.protocol",
+        "9");
+    HazelcastInstance later = Hazelcast.newHazelcastInstance(config);
+    int port = later.getCluster().getLocalMember().getAddress().getPort();
+    assertThatThrownBy(() -> await(Cluster.join(options("the secret of them all").addSeed("127.0.0.1:" + port)),
+        "a Vert.x instance")).isInstanceOf(Denied.class).hasMessage("the host at 127.0.0.1:" + port
+            + " has another version of Holdfast; start this one with the same, or stop all hosts before you start them "
+            + "with another");
+    later.shutdown();
   }
 
   @Test

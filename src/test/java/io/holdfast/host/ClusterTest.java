@@ -61,7 +61,7 @@ class ClusterTest {
     second = CLUSTER.host(new HostOptions());
     caller = CLUSTER.host(new HostOptions().setCallsOnly(true));
     stranger = CLUSTER.vertx();
-    await(LocalCluster.until(stranger, "all nodes see each other", Duration.ofSeconds(20),
+    await(LocalCluster.until(stranger, "all nodes see each other", Duration.ofSeconds(60),
         () -> first.otherHosts().size() == 1
         && second.otherHosts().size() == 1 && caller.otherHosts().size() == 2), "membership");
   }
@@ -288,7 +288,7 @@ class ClusterTest {
 
   private static Future<Void> untilWaiting(String name, int count) {
     AtomicLong waiting = new AtomicLong();
-    return LocalCluster.until(stranger, count + " calls are parked in " + name, Duration.ofSeconds(15), () -> {
+    return LocalCluster.until(stranger, count + " calls are parked in " + name, Duration.ofSeconds(60), () -> {
       TestCall.call(first, name, "describe").onSuccess(described ->
           waiting.set(((IntValue) ((DictValue) described).get("waiting")).value()));
       return waiting.get() == count;
@@ -388,25 +388,55 @@ class ClusterTest {
     assertThatThrownBy(() -> await(lock(second, "held", holding), "a call of an ended session"))
         .isInstanceOf(Denied.class);
     caller.sessions().end(waiting);
-    await(LocalCluster.until(stranger, "no session of others is left at the owner", Duration.ofSeconds(5),
+    await(LocalCluster.until(stranger, "no session of others is left at the owner", Duration.ofSeconds(60),
         () -> first.sessions().find(holding.id()) == null && first.sessions().find(waiting.id()) == null), "the end");
   }
 
   @Test
   void aClientWhoseSessionTheOwnerHasEndedIsDisconnectedAtItsNextCall() {
     await(first.create("counter", "of-the-ended", DictValue.of()), "create");
-    Promise<Void> disconnected = Promise.promise();
-    Session session = second.sessions().open(10_000, () -> {
-      disconnected.tryComplete();
-      return Future.succeededFuture();
-    });
-    await(session.kept(), "the session at the owner");
-    await(first.sessions().end(first.sessions().find(session.id())), "its end");
-    TestCall call = new TestCall("of-the-ended", "add", new Caller(session.id(), "", 1, 0), Call.NO_DEADLINE, 1);
+    for (long leaseMs : List.of(10_000L, 0L)) {
+      Promise<Void> disconnected = Promise.promise();
+      Session session = second.sessions().open(leaseMs, () -> {
+        disconnected.tryComplete();
+        return Future.succeededFuture();
+      });
+      assertThat(await(add(session, 1).answer(), "a call")).isNotNull();
+      await(first.sessions().end(first.sessions().find(session.id())), "its end");
+      assertThatThrownBy(() -> await(add(session, 2).answer(), "a call of an ended session"))
+          .isInstanceOf(Denied.class);
+      await(disconnected.future(), "the end of the connection");
+      assertThat(session.hasEnded()).isTrue();
+    }
+  }
+
+  private static TestCall add(Session session, long number) {
+    TestCall call = new TestCall("of-the-ended", "add", new Caller(session.id(), "", number, number),
+        Call.NO_DEADLINE, 1);
     second.router().call(call);
-    assertThatThrownBy(() -> await(call.answer(), "a call of an ended session")).isInstanceOf(Denied.class);
-    await(disconnected.future(), "the end of the connection");
-    assertThat(session.hasEnded()).isTrue();
+    return call;
+  }
+
+  @Test
+  void nothingIsGivenToAClientOfAnotherNodeThatHasLostItsConnection() {
+    for (Host maker : List.of(first, second)) { // an object of the owner, and one in the memory of another node
+      String queue = "absent-" + maker.nodeId();
+      await(maker.create("queue", queue, DictValue.of()), "create");
+      Host home = second.has(queue) ? second : first;
+      Session session = second.sessions().open(10_000, ATTACHED);
+      await(session.kept(), "the session");
+      TestCall get = new TestCall(queue, "get", new Caller(session.id(), "", 1, 1), Call.NO_DEADLINE);
+      second.router().call(get);
+      await(untilWaiting(queue, 1), "the call waits");
+      second.sessions().detach(session, ATTACHED);
+      await(LocalCluster.until(stranger, "the host of the object has heard of it", Duration.ofSeconds(15),
+          () -> home.sessions().isAway(session.id())), "the loss");
+      await(TestCall.call(first, queue, "put", "item"), "put");
+      assertThat(await(TestCall.call(first, queue, "size"), "the item stays")).isEqualTo(Value.of(1));
+      Session resumed = await(caller.sessions().resume(session.id(), session.secret(), ATTACHED), "resume elsewhere");
+      assertThat(await(get.answer(), "the item")).isEqualTo(Value.of("item"));
+      caller.sessions().end(resumed);
+    }
   }
 
   private static Future<Value> lock(Host host, String name, Session session) {

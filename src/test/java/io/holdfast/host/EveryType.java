@@ -92,6 +92,8 @@ public final class EveryType {
     host.call("event", "set");
     host.make("latch", "latch", "count", 3);
     host.call("latch", "count_down");
+    host.make("limiter", "limiter", "limit", 5, "per_ms", 3_600_000);
+    host.call("limiter", "acquire", 2);
     host.make("barrier", "barrier", "parties", 2);
     host.call("barrier", "abort");
   }

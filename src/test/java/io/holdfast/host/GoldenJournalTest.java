@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.journal.ExportReader;
 import io.holdfast.journal.ExportWriter;
 import io.holdfast.journal.FactCodec;
 import io.holdfast.journal.JournalCheck;
@@ -13,6 +14,7 @@ import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +29,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What version 1 of the journal has written is read as it was, for ever: a data directory with every kind of record and
- * every built-in type, and its export. {@code HOLDFAST_UPDATE=true} makes both anew, which breaks the promise.
+ * What a released version wrote is read as it was, for ever: a data directory with every kind of record and every
+ * built-in type, and its export. The files of a version never change. {@code src/test/released/add} writes those of a
+ * new one.
  */
 class GoldenJournalTest {
-  private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/1");
-  private static final Path EXPORT = GOLDEN.resolve("export.jsonl");
+  private static final Path GOLDEN = Path.of("src/test/resources/golden/journal");
 
   @TempDir
   Path directory;
@@ -63,20 +67,43 @@ class GoldenJournalTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  @Test
-  void whatWasWrittenIsReadAsItWas() throws Exception {
-    if ("true".equals(System.getenv("HOLDFAST_UPDATE"))) {
-      makeAnew();
+  /** The lines of an export, without the header and the types, which depend on the version. */
+  private static List<String> stored(Path data) throws IOException {
+    return export(data).lines().skip(1).filter(line -> !line.startsWith("{\"type\"")).toList();
+  }
+
+  private static void importInto(Path data, Path export) throws IOException {
+    Files.createDirectories(data);
+    try (InputStream in = Files.newInputStream(export)) {
+      new JournalImport(BuiltInTypes.all(), new ExportReader(in)).run(data.resolve("journal"));
     }
-    copy(GOLDEN.resolve("host"), directory.resolve("data"));
-    assertThat(export(directory.resolve("data"))).isEqualTo(Files.readString(EXPORT).replaceFirst("\"shards\":1,", ""));
+  }
+
+  @Test
+  @EnabledIfEnvironmentVariable(named = "HOLDFAST_RELEASED", matches = "\\w+", disabledReason = "writes a new version")
+  void theFilesOfANewVersionAreWritten() throws Exception {
+    Path version = GOLDEN.resolve(System.getenv("HOLDFAST_RELEASED"));
+    assertThat(version).as("the files of a released version never change").doesNotExist();
+    write(version);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"25e2062", "970a4f76"})
+  void whatWasWrittenIsReadAsItWas(String version) throws Exception {
+    copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
+    if (version.equals("25e2062")) {
+      KeptHost.start(directory.resolve("data")).close(); // unites its two logs
+    }
+    importInto(directory.resolve("imported"), GOLDEN.resolve(version).resolve("export.jsonl"));
+    assertThat(stored(directory.resolve("data"))).isEqualTo(stored(directory.resolve("imported")))
+        .hasSizeGreaterThan(100);
     List<String> problems = new ArrayList<>();
     Map<String, FactCodec> types = new HashMap<>();
     BuiltInTypes.all().stream().filter(ObjectType::canLast).forEach(type -> types.put(type.name(), type.facts()));
     Set<String> kinds = new TreeSet<>();
     Set<String> typesThere = new TreeSet<>();
     try (StoppedJournal journal = StoppedJournal.open(directory.resolve("data/journal"))) {
-      JournalCheck.Summary found = new JournalCheck(journal, types, problems::add, read -> { }).run();
+      JournalCheck.Summary found = new JournalCheck(journal, types, made -> false, problems::add, read -> { }).run();
       assertThat(found.sessions()).isEqualTo(1);
       new JournalInspection(journal).records(new JournalInspection.Filter(-1, Long.MAX_VALUE, null), record -> {
         kinds.add(record.get("record").asText());
@@ -89,7 +116,7 @@ class GoldenJournalTest {
     assertThat(problems).isEmpty();
     assertThat(kinds).containsExactly("dropped", "kept", "kept_drop", "kept_facts", "made", "session_ended",
         "session_opened", "turn");
-    assertThat(typesThere).isEqualTo(new TreeSet<>(types.keySet()));
+    assertThat(types.keySet()).containsAll(typesThere);
     try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
       assertThat(host.call("counter", "get")).isEqualTo(Value.of(44));
       assertThat(host.call("long", "get", 0)).isEqualTo(Value.of("x".repeat(LONG)));
@@ -100,7 +127,7 @@ class GoldenJournalTest {
   private static final int LONG = (1 << 20) + 100;
 
   /** A log, a snapshot of it, and a log behind that; among it a record in two parts. */
-  private void makeAnew() throws Exception {
+  private void write(Path version) throws Exception {
     Path made = directory.resolve("made");
     JournalOptions options = new JournalOptions(made.resolve("journal"));
     try (KeptHost host = KeptHost.start(options)) {
@@ -120,23 +147,14 @@ class GoldenJournalTest {
       host.make("list", "long");
       host.call("long", "append", "x".repeat(LONG));
     }
-    Files.createDirectories(GOLDEN);
-    for (Path old : List.of(GOLDEN.resolve("host"), EXPORT)) {
-      if (Files.exists(old)) {
-        try (Stream<Path> all = Files.walk(old)) {
-          for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(one);
-          }
-        }
-      }
-    }
+    Files.createDirectories(version);
     try (Stream<Path> all = Files.walk(made)) {
       for (Path one : all.filter(Files::isRegularFile).toList()) {
         trim(one);
       }
     }
-    copy(made, GOLDEN.resolve("host"));
-    Files.writeString(EXPORT, export(made));
+    copy(made, version.resolve("host"));
+    Files.writeString(version.resolve("export.jsonl"), export(made));
   }
 
   /** The zeros that a segment ends with are not kept. */

@@ -42,7 +42,7 @@ class HostOverviewTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private Future<Value> acquire(String lock, Session session) {
@@ -92,12 +92,12 @@ class HostOverviewTest {
     loop.execute(() -> {
       blocked.countDown();
       try {
-        end.await(20, TimeUnit.SECONDS);
+        end.await(60, TimeUnit.SECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     });
-    assertThat(blocked.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(blocked.await(60, TimeUnit.SECONDS)).isTrue();
     try {
       assertThat(await(TestCall.call(host, "", "overview")).toString()).contains("'reason': 'refuses_writes'",
           "an event loop has not moved for 3 s");

@@ -13,7 +13,7 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -76,8 +76,8 @@ class HostRestartTest {
     host = await(Host.start(vertx, options.setJournal(journal(new JournalOptions(directory)))));
   }
 
-  private static RaftJournal journal(JournalOptions options) {
-    return RaftJournal.open(options, RaftJournal.Surroundings.of(options.getDirectory(), Runnable::run, told -> { }));
+  private static DiskJournal journal(JournalOptions options) {
+    return DiskJournal.open(options, DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, told -> { }));
   }
 
   private void restart() {
@@ -92,14 +92,14 @@ class HostRestartTest {
 
   private static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException known) {
         throw known;
       }
       throw new AssertionError(e.getCause());
     } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within 20 s", e);
+      throw new AssertionError("no answer within a minute", e);
     }
   }
 
@@ -210,7 +210,8 @@ class HostRestartTest {
     restart();
     assertThat(call("kept", "get")).isEqualTo(Value.of(0));
     assertThatThrownBy(() -> call("forgotten", "get")).isInstanceOf(NoSuchObject.class);
-    assertThatThrownBy(() -> call(anonymous, "get")).isInstanceOf(HoldfastException.class);
+    assertThatThrownBy(() -> call(anonymous, "get")).isInstanceOf(HoldfastException.class)
+        .hasMessageContaining("it lived in the memory of a host that was restarted since");
   }
 
   private Future<String> anonymous() {

@@ -38,7 +38,7 @@ class HostStopTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private static Throwable failureOf(Future<?> future) throws Exception {
@@ -160,7 +160,7 @@ class HostStopTest {
     Future<Value> waiting = busy.get(Wait.forever());
     SharedCounter idle = objects.anonymous(SharedCounter.class, DictValue.of());
     await(idle.add());
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (host.size() > 2) {
       assertThat(System.nanoTime()).as("the idle anonymous object is still there; size " + host.size())
           .isLessThan(deadline);

@@ -22,9 +22,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +51,36 @@ class JournalExportTest {
     Files.createDirectories(data);
     new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(
         export.getBytes(StandardCharsets.UTF_8)), 100_000)).run(data.resolve("journal"));
+  }
+
+  private void importInto(String name, byte[] export) throws IOException {
+    Files.createDirectories(data(name));
+    new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(export)))
+        .run(data(name).resolve("journal"));
+  }
+
+  @Test
+  void anExportIsReadAsPeopleSaveIt() throws Exception {
+    try (KeptHost host = KeptHost.start(data("a"))) {
+      EveryType.fill(host);
+    }
+    String export = export(data("a"), true);
+    Map<String, String> saved = Map.of("mark", '\ufeff' + export, "blank lines", export + "\n  \r\n\n",
+        "windows", export.replace("\n", "\r\n"), "no last newline", export.stripTrailing());
+    for (String form : saved.keySet()) {
+      importInto(form, saved.get(form).getBytes(StandardCharsets.UTF_8));
+      assertThat(export(data(form), true)).as(form).isEqualTo(export);
+    }
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      out.write(saved.get("mark").getBytes(StandardCharsets.UTF_8));
+    }
+    importInto("packed", packed.toByteArray());
+    assertThat(export(data("packed"), true)).isEqualTo(export);
+    assertThatThrownBy(() -> importInto("wide", ('\ufeff' + export).getBytes(StandardCharsets.UTF_16LE)))
+        .hasMessageContaining("UTF-16").hasMessageContaining("save it as UTF-8");
+    assertThatThrownBy(() -> importInto("more", (export + "\n{}").getBytes(StandardCharsets.UTF_8)))
+        .hasMessageContaining("nothing may follow");
   }
 
   @Test
@@ -190,7 +222,7 @@ class JournalExportTest {
     refused(HEADER + OBJECT + "{\"fact\":[]}\n", 3, "'fact'", "a list of");
     refused(HEADER + OBJECT + "{\"fact\":[\"$expired\",{}], \"x\":1}\n", 3, "'x'");
     refused(HEADER + OBJECT + end(1, 1, 0, 0, 0), 3, "lines are missing");
-    refused(HEADER + OBJECT + end(1, 0, 0, 0, 0) + "\n", 4, "nothing may follow");
+    refused(HEADER + OBJECT + end(1, 0, 0, 0, 0) + "{}\n", 4, "nothing may follow");
     refused(HEADER + "{\"fact\":[\"x\",{\"y\":\"" + "z".repeat(100_000) + "\"}]}\n", 2, "100000 bytes");
   }
 

@@ -55,14 +55,14 @@ class KeptFirstTest {
 
   private static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException known) {
         throw known;
       }
       throw new AssertionError(e.getCause());
     } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within 20 s", e);
+      throw new AssertionError("no answer within a minute", e);
     }
   }
 
@@ -93,6 +93,7 @@ class KeptFirstTest {
     journal.hold(record -> record instanceof Dropped);
     Future<Value> dropped = call("hits", "drop");
     Events.until(journal::holdsSomething, "the drop");
+    Events.until(() -> host.size() == 0, "the end of its turn"); // until then, the object may still be found
     List<Future<Value>> told = new ArrayList<>();
     told.add(call("", "find", "hits"));
     told.add(call("hits", "get"));

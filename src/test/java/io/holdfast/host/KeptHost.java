@@ -1,7 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
@@ -17,14 +17,14 @@ import java.util.function.BooleanSupplier;
 
 /** A host that keeps what it has in a directory, for tests that stop it and look at what it left. */
 public final class KeptHost implements AutoCloseable {
-  private static final long DEADLINE_S = 30;
+  private static final long DEADLINE_S = 60;
 
   private final Vertx vertx = Vertx.vertx();
   private final Host host;
 
   private KeptHost(JournalOptions options) {
-    host = await(Host.start(vertx, new HostOptions().setJournal(RaftJournal.open(options,
-        RaftJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { })))));
+    host = await(Host.start(vertx, new HostOptions().setJournal(DiskJournal.open(options,
+        DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { })))));
   }
 
   /** @param data the data directory; the journal is in it */

@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Default;
 import io.holdfast.model.OnWorker;
@@ -204,7 +204,7 @@ class KeptPlainClassTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private static Throwable failureOf(Future<?> future) throws Exception {
@@ -220,7 +220,7 @@ class KeptPlainClassTest {
   private Future<Host> starting(Class<?> employee) {
     // a snapshot after every few records, so that some tests read one
     JournalOptions options = new JournalOptions(directory).setSnapshotBytes(1).setSnapshotRecords(4);
-    RaftJournal journal = RaftJournal.open(options, RaftJournal.Surroundings.of(directory, Runnable::run, told -> { }));
+    DiskJournal journal = DiskJournal.open(options, DiskJournal.Surroundings.of(directory, Runnable::run, told -> { }));
     return Host.start(vertx, new HostOptions().setJournal(journal)
         .addType(ObjectType.ofPlainClass("employee", employee, Set.of()))
         .addType(ObjectType.ofPlainClass("archive", Archive.class, Set.of())));

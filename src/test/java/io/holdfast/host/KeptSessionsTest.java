@@ -45,6 +45,8 @@ class KeptSessionsTest {
     assertThat(kept.records()).isEmpty();
     assertThat(kept.known()).isEmpty();
     assertThat(kept.floor("a")).isZero();
+    kept.progress(List.of(progress("a", 6))); // an object that forgets the session
+    assertThat(kept.known()).isEmpty();
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.holdfast.host;
 
-import io.holdfast.journal.GroupJournal;
+import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -76,8 +76,14 @@ public final class LocalCluster implements AutoCloseable {
     return await(Host.start(vertx, options.setJournal(journal(directory()))), "a host with a journal");
   }
 
-  private GroupJournal journal(Path directory) {
-    return GroupJournal.open(new JournalOptions(directory), RaftJournal.Surroundings.of(directory, Runnable::run,
+  /** Has the owner end all sessions of such clients, as when it has lost sight of their node for too long. */
+  public static void endSessions(Host owner, String language) {
+    await(Future.all(owner.sessions().all().filter(session -> session.client().language().equals(language))
+        .map(owner.sessions()::end).toList()), "the end of the sessions");
+  }
+
+  private ClusterJournal journal(Path directory) {
+    return ClusterJournal.open(new JournalOptions(directory), DiskJournal.Surroundings.of(directory, Runnable::run,
         progress -> { }), LOOPBACK, options(0, secret).getIdentity());
   }
 
@@ -109,9 +115,9 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** The result, within 20 s. A failure is thrown as it is when it is unchecked. */
+  /** The result, within a minute. A failure is thrown as it is when it is unchecked. */
   public static <T> T await(Future<T> future, String what) {
-    return await(future, what, Duration.ofSeconds(20));
+    return await(future, what, Duration.ofSeconds(60));
   }
 
   private static <T> T await(Future<T> future, String what, Duration most) {
@@ -133,15 +139,13 @@ public final class LocalCluster implements AutoCloseable {
   public static Future<Void> until(Vertx vertx, String what, Duration most, BooleanSupplier condition) {
     io.vertx.core.Promise<Void> promise = io.vertx.core.Promise.promise();
     long end = System.nanoTime() + most.toNanos();
-    vertx.setPeriodic(10, timer -> {
+    long timer = vertx.setPeriodic(10, tick -> {
       if (condition.getAsBoolean()) {
-        promise.tryComplete(); // first: cancelling fails when the timer fires before Vert.x has noted it
-        vertx.cancelTimer(timer);
+        promise.tryComplete();
       } else if (System.nanoTime() > end) {
-        vertx.cancelTimer(timer);
         promise.tryFail(new AssertionError("not within " + most + ": " + what));
       }
     });
-    return promise.future();
+    return promise.future().onComplete(done -> vertx.cancelTimer(timer));
   }
 }

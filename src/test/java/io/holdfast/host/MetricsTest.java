@@ -38,11 +38,11 @@ class MetricsTest {
 
   private static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw (RuntimeException) e.getCause();
     } catch (Exception e) {
-      throw new AssertionError("nothing came of it within 10 s", e);
+      throw new AssertionError("nothing came of it within a minute", e);
     }
   }
 

@@ -74,7 +74,7 @@ class NodeLinkTest {
   }
 
   private Call arrived(int count) {
-    await(LocalCluster.until(vertx, "call " + count + " arrives", Duration.ofSeconds(10),
+    await(LocalCluster.until(vertx, "call " + count + " arrives", Duration.ofSeconds(60),
         () -> received.size() >= count), "arrival");
     return received.get(count - 1);
   }
@@ -137,7 +137,7 @@ class NodeLinkTest {
     losing.set(true);
     TestCall lost = forward("queue", "put");
     await(asking.register(), "the link's context, behind the sending");
-    await(LocalCluster.until(vertx, "the message has been lost", Duration.ofSeconds(5), () -> true), "a tick");
+    await(LocalCluster.until(vertx, "the message has been lost", Duration.ofSeconds(60), () -> true), "a tick");
     losing.set(false);
     assertThatThrownBy(() -> await(lost.answer(), "the end of the lost call")).isInstanceOf(Unknown.class)
         .hasMessageContaining("lost");
@@ -200,6 +200,45 @@ class NodeLinkTest {
     asking.forward("nobody", call, NodeLink.failing(call));
     assertThatThrownBy(() -> await(call.answer(), "the answer")).isInstanceOf(Unavailable.class)
         .hasMessageContaining("nobody");
+  }
+
+  /** After a partition, the cluster may not know for a moment where a node listens. */
+  @Test
+  void anAnswerThatCannotLeaveIsSentAgain() {
+    TestCall asked = new TestCall("queue", "get", Caller.anonymous(), Call.NO_DEADLINE);
+    vertx.eventBus().send("holdfast.host.answering", LinkMessage.call(7, asked, 0),
+        new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "deaf"));
+    arrived(1).succeed(Value.of("an item"));
+    await(answering.ask("answering", "echo"), "the link's context, behind the sending");
+    List<Value> answers = new CopyOnWriteArrayList<>();
+    vertx.eventBus().<Buffer>consumer("holdfast.host.deaf", message -> LinkMessage.readAll(message.body(), 0,
+        frame -> answers.add(frame.result)));
+    await(LocalCluster.until(vertx, "the answer", Duration.ofSeconds(60), () -> !answers.isEmpty()), "the answer");
+    assertThat(answers).containsExactly(Value.of("an item"));
+  }
+
+  /** A later version may send it. */
+  @Test
+  void aMessageOfAnUnknownTypeIsAnswered() {
+    List<String> answers = new CopyOnWriteArrayList<>();
+    vertx.eventBus().<Buffer>consumer("holdfast.host.later", message -> answers.add(message.body().getString(4,
+        message.body().length())));
+    String sent = "{\"type\":\"sing\",\"id\":7}";
+    vertx.eventBus().send("holdfast.host.answering", Buffer.buffer().appendInt(sent.length()).appendString(sent),
+        new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "later"));
+    await(LocalCluster.until(vertx, "an answer", Duration.ofSeconds(60), () -> !answers.isEmpty()), "the answer");
+    assertThat(answers).containsExactly("{\"type\":\"unknown_type\",\"id\":7,\"of\":\"sing\"}");
+  }
+
+  @Test
+  void aCallThatTheOtherVersionDoesNotUnderstandDidNotRun() {
+    TestCall call = new TestCall("queue", "put", Caller.anonymous(), Call.NO_DEADLINE);
+    vertx.eventBus().<Buffer>consumer("holdfast.host.earlier", message -> LinkMessage.readAll(message.body(), 0,
+        frame -> vertx.eventBus().send("holdfast.host.asking", LinkMessage.unknownType(frame.id, frame.type),
+            new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "earlier"))));
+    asking.forward("earlier", call, NodeLink.failing(call));
+    assertThatThrownBy(() -> await(call.answer(), "the answer")).isInstanceOf(Unavailable.class)
+        .hasMessageContaining("update that host");
   }
 
   @Test

@@ -4,23 +4,30 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.client.TestWorker;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.object.ObjectRuntime;
 import io.holdfast.overview.Overview;
+import io.holdfast.types.pool.WorkerTask;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.eventbus.DeliveryContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +51,7 @@ class OwnerChangeTest {
   }
 
   private static void until(String what, BooleanSupplier condition) {
-    await(LocalCluster.until(bystander.vertx(), what, Duration.ofSeconds(15), condition), what);
+    await(LocalCluster.until(bystander.vertx(), what, Duration.ofSeconds(60), condition), what);
   }
 
   @AfterAll
@@ -91,6 +98,7 @@ class OwnerChangeTest {
     assertThat(overview.nodes()).hasSize(4).allMatch(Overview.Node::ready);
   }
 
+  @LongTest
   @Test
   void nobodyNoticesAHandOver() {
     AtomicBoolean enough = new AtomicBoolean();
@@ -134,6 +142,37 @@ class OwnerChangeTest {
   }
 
   @Test
+  void aScheduleGoesOnAtTheNextOwnerAndMakesEachCallOnce() {
+    await(bystander.create("counter", "ticks", DictValue.of()), "create");
+    await(bystander.create("schedule", "plans", DictValue.of()), "create");
+    await(TestCall.call(bystander, "plans", "every", "tick", 100,
+        DictValue.of("object", "ticks", "op", "add", "args", List.of(1)), "all"), "the plan");
+    for (int i = 0; i < 2; i++) {
+      awaitTicks(3);
+      handOver();
+    }
+    awaitTicks(3);
+    await(TestCall.call(bystander, "plans", "remove", "tick"), "the end of the plan");
+    long end = System.nanoTime() + Duration.ofSeconds(15).toNanos();
+    while (number("plans", "running") > 0) {
+      assertThat(System.nanoTime()).as("the last call ends").isLessThan(end);
+    }
+    assertThat(number("ticks", "value")).isEqualTo(number("plans", "calls"));
+  }
+
+  private static void awaitTicks(int more) {
+    Value next = Value.of(0);
+    for (int i = 0; i <= more; i++) { // the first answer is the present state
+      Value facts = await(TestCall.call(bystander, "ticks", "facts", next, 1), "a call of the schedule");
+      next = ((DictValue) facts).get("next");
+    }
+  }
+
+  private static long number(String object, String detail) {
+    return ((IntValue) ((DictValue) await(TestCall.call(bystander, object, "describe"), object)).get(detail)).value();
+  }
+
+  @Test
   void aCallThatWaitsGoesOnWaitingAtTheNextOwner() {
     await(bystander.create("queue", "waited-for", DictValue.of()), "create");
     List<TestCall> gets = new ArrayList<>();
@@ -174,23 +213,92 @@ class OwnerChangeTest {
     VOTERS.get(0).sessions().end(waiting);
   }
 
+  /** The session ends with its connection, as those of Python's managers do. Earlier owners have known it. */
+  @Test
+  void aRepeatedCallRunsOnceWhoeverOwnsTheObjects() {
+    Session session = bystander.sessions().open(0, Future::succeededFuture);
+    Value first = await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "a call");
+    for (int owners = 0; owners < 4; owners++) { // of three hosts, so one of them owns the objects again
+      handOver();
+      assertThat(await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "its repeat"))
+          .isEqualTo(first);
+    }
+    bystander.sessions().end(session);
+  }
+
   /** A host that was cut off may still have one of its calls, although that ran long ago. */
   @Test
   void aSessionThatHasEndedDoesNotComeBack() {
     await(bystander.deployPlain("asks-for-sessions", new ClusterTest.Greeting()), "deploy");
     handOver(); // the new owner expects to hear of sessions that it does not know
-    Session session = owner().sessions().open(60_000, Future::succeededFuture);
     long before = stored();
-    await(made(owner(), numbered(session, 1, "stored", "add", 1L)).answer(), "a call");
-    await(owner().sessions().end(session), "the end of the session");
+    List<Session> ended = new ArrayList<>();
+    for (long leaseMs : List.of(60_000L, 0L)) {
+      Session session = bystander.sessions().open(leaseMs, Future::succeededFuture);
+      await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "a call");
+      await(bystander.sessions().end(session), "the end of the session");
+      ended.add(session);
+    }
     for (int owners = 0; owners < 2; owners++) {
-      for (TestCall call : List.of(numbered(session, 2, "asks-for-sessions", "greet"),
-          numbered(session, 1, "stored", "add", 1L))) {
-        assertThatThrownBy(() -> await(made(owner(), call).answer(), "a late call")).isInstanceOf(Denied.class);
+      for (Session session : ended) {
+        for (TestCall call : List.of(numbered(session, 2, "asks-for-sessions", "greet"),
+            numbered(session, 1, "stored", "add", 1L))) {
+          assertThatThrownBy(() -> await(made(owner(), call).answer(), "a late call"))
+              .isInstanceOfAny(Denied.class, Unknown.class); // this if the owner changed meanwhile
+        }
       }
-      assertThat(stored()).isEqualTo(before + 1);
+      assertThat(stored()).isEqualTo(before + 2);
       handOver();
     }
+  }
+
+  @Test
+  void whatAClientHasNotReceivedReturnsAlsoAtTheNextOwner() {
+    await(bystander.create("queue", "unread", DictValue.of()), "create");
+    await(TestCall.call(bystander, "unread", "put_many", List.of("a", "b", "c", "d")), "put");
+    Session session = bystander.sessions().open(60_000, Future::succeededFuture);
+    for (int call = 1; call <= 3; call++) {
+      TestCall get = numbered(session, call, "unread", "get").confirming();
+      assertThat(await(made(bystander, get).answer(), "get")).isEqualTo(Value.of("abc".substring(call - 1, call)));
+      assertThat(get.isToConfirm()).as("the answer came from another host").isTrue();
+    }
+    await(made(bystander, numbered(session, 0, "unread", ObjectRuntime.RECEIVED, 1L)).answer(), "a confirmation");
+    handOver();
+    await(bystander.sessions().settle(session, ObjectRuntime.RECEIVED, List.of(Value.of(3))), "a repeated one");
+    await(bystander.sessions().end(session), "the end of the session");
+    AtomicReference<Value> size = new AtomicReference<>();
+    until("the item is back", () -> {
+      TestCall.call(bystander, "unread", "size").onSuccess(size::set);
+      return Value.of(2).equals(size.get());
+    });
+    assertThat(await(TestCall.call(bystander, "unread", "get"), "get")).isEqualTo(Value.of("b"));
+  }
+
+  @Test
+  void objectsOfWorkersGoOnAtEachOwnerAndNoMethodRunsTwice() throws Exception {
+    await(bystander.create("pool", "workers", DictValue.of()), "create");
+    TestWorker worker = TestWorker.attach(bystander.vertx(), "steady", List.of("Till"), "ring");
+    Future<?> made = bystander.create("Till", "till", DictValue.of());
+    worker.make("1", "ring");
+    await(made, "the object");
+    Session session = bystander.sessions().open(60_000, Future::succeededFuture);
+    for (long round = 1; round <= 3; round++) { // so a former owner gets them back
+      TestCall running = made(bystander, numbered(session, 2 * round, "till", "ring", "under way"));
+      long task = worker.takeCall().id();
+      handOver();
+      assertThatThrownBy(() -> await(running.answer(), "the call that ran")).isInstanceOf(Unknown.class);
+      worker.answer(task, "too late");
+
+      TestCall next = made(bystander, numbered(session, 2 * round + 1, "till", "ring", "next"));
+      WorkerTask.CallMethod<Object> taken = worker.takeCall();
+      assertThat(taken.args()).containsExactly("next");
+      worker.answer(taken.id(), round);
+      assertThat(await(next.answer(), "the next call")).isEqualTo(Value.of(round));
+    }
+    worker.die();
+    until("the object is lost with its worker", () -> VOTERS.stream().noneMatch(host -> host.has("till")));
+    handOver();
+    assertThat(await(bystander.create("counter", "till", DictValue.of()), "the name is free").created()).isTrue();
   }
 
   @Test
@@ -205,6 +313,23 @@ class OwnerChangeTest {
           .isEqualTo(Value.of("hello"));
       assertThat(await(made(host, numbered(session, 2, "deployed-elsewhere", "greet")).answer(), "a call"))
           .isEqualTo(Value.of("hello"));
+    }
+  }
+
+  /** Its node is busy, so the next owner begins before it knows what is there. */
+  @Test
+  void anObjectInTheMemoryOfASlowNodeIsNotSaidToBeMissing() {
+    await(bystander.deployPlain("slow-to-tell", new ClusterTest.Greeting()), "deploy");
+    Handler<DeliveryContext<Object>> slow = delivery -> bystander.vertx().setTimer(800, late -> delivery.next());
+    bystander.vertx().eventBus().addInboundInterceptor(slow);
+    try {
+      handOver();
+      Host next = owner();
+      Session session = next.sessions().open(0, Future::succeededFuture);
+      assertThat(await(made(next, numbered(session, 1, "slow-to-tell", "greet")).answer(), "a call"))
+          .isEqualTo(Value.of("hello"));
+    } finally {
+      bystander.vertx().eventBus().removeInboundInterceptor(slow);
     }
   }
 

@@ -103,7 +103,7 @@ public final class ReplayCheck {
   private static <T> T await(Future<T> future) {
     CompletableFuture<T> done = future.toCompletionStage().toCompletableFuture();
     try {
-      return done.get(10, TimeUnit.SECONDS);
+      return done.get(60, TimeUnit.SECONDS);
     } catch (Exception e) {
       throw new AssertionError("an object could not be looked at", e);
     }

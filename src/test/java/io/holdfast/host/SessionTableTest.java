@@ -47,7 +47,7 @@ class SessionTableTest {
     private final Map<String, Long> read = new HashMap<>();
 
     @Override
-    public void sessionEnded(String session) {
+    public void sessionEnded(String session, long floor) {
       ended.add(session);
     }
 
@@ -221,20 +221,20 @@ class SessionTableTest {
   @Test
   void anAdoptedSessionIsEndedByTheNodeThatKeepsItAlone() {
     for (int i = 0; i < 10; i++) {
-      sessions.adopt("far/" + i, 0);
+      sessions.adopt("far/" + i);
     }
     assertThat(sessions.resume("far/1", new byte[0], first).cause()).isInstanceOf(Denied.class);
     Holding lock = new Holding();
     assertThat(sessions.enlist("far/1", lock)).isTrue();
-    sessions.endAdopted("far/1");
+    sessions.endAdopted("far/1", 0);
     assertThat(lock.ended).containsExactly("far/1");
     for (int i = 0; i < 10; i++) {
-      sessions.endAdopted("far/" + i);
+      sessions.endAdopted("far/" + i, 0);
     }
     assertThat(sessions.size()).isZero();
     for (int i = 0; i < 3; i++) {
       Session own = sessions.open(0, first);
-      sessions.endAdopted(own.id());
+      sessions.endAdopted(own.id(), 0);
       assertThat(own.hasEnded()).isFalse();
     }
   }

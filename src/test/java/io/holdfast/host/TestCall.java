@@ -13,6 +13,7 @@ import io.vertx.core.Promise;
 /** A call whose answer is a future. */
 public final class TestCall extends Call {
   private final Promise<Value> answer = Promise.promise();
+  private boolean confirms;
 
   public TestCall(String object, String operation, Caller caller, long deadlineMs, Object... arguments) {
     this(CallTarget.of(object), operation, caller, deadlineMs, arguments);
@@ -36,6 +37,17 @@ public final class TestCall extends Call {
     TestCall call = new TestCall(object, operation, Caller.anonymous(), NO_DEADLINE, arguments);
     host.router().call(call);
     return call.answer();
+  }
+
+  /** Its client says when it has received what the call removed. */
+  public TestCall confirming() {
+    confirms = true;
+    return this;
+  }
+
+  @Override
+  public boolean confirms() {
+    return confirms;
   }
 
   public Future<Value> answer() {

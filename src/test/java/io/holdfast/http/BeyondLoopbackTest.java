@@ -16,7 +16,6 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.SelfSignedCertificate;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -63,8 +62,8 @@ class BeyondLoopbackTest extends HttpHost {
   /** As browsers do it. */
   @Test
   void withHttp2() {
-    SelfSignedCertificate own = SelfSignedCertificate.create("localhost");
-    HttpEntrance http = entrance(everywhere().setTls(own.certificatePath(), own.privateKeyPath()));
+    Certificates certificates = new Certificates(directory).own("own");
+    HttpEntrance http = entrance(everywhere().setTls(certificates.certificate("own"), certificates.key("own")));
     make("queue", "quiet");
     try (Program browser = new Program(vertx(), http.port(), new HttpClientOptions().setSsl(true).setTrustAll(true)
         .setVerifyHost(false).setUseAlpn(true).setProtocolVersion(HttpVersion.HTTP_2))) {
@@ -77,7 +76,6 @@ class BeyondLoopbackTest extends HttpHost {
       assertThat(await(browser.request(HttpMethod.GET, "/api/live").compose(HttpClientRequest::send)
           .map(answer -> answer.exceptionHandler(closed -> { }))).version()).isEqualTo(HttpVersion.HTTP_2);
     }
-    own.delete();
   }
 
   private static boolean isWaited(Program browser, int times) {

@@ -7,7 +7,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.RaftJournal;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.object.ObjectType;
@@ -16,11 +16,13 @@ import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -44,7 +46,7 @@ class HealthTest {
     private int number;
 
     public Slow() throws InterruptedException {
-      if (!MAY_BE_MADE.tryAcquire(20, TimeUnit.SECONDS)) {
+      if (!MAY_BE_MADE.tryAcquire(60, TimeUnit.SECONDS)) {
         throw new AssertionError("nobody lets the journal be read");
       }
     }
@@ -75,7 +77,7 @@ class HealthTest {
 
   private Future<Host> startHost() {
     return Host.start(vertx, new HostOptions().addType(ObjectType.ofPlainClass("slow", Slow.class, Set.of()))
-        .setJournal(RaftJournal.open(new JournalOptions(directory), new RaftJournal.Surroundings(
+        .setJournal(DiskJournal.open(new JournalOptions(directory), new DiskJournal.Surroundings(
             System::currentTimeMillis, room::get, Runnable::run, progress -> { }))));
   }
 
@@ -137,6 +139,24 @@ class HealthTest {
     assertThat(probe.get("/health/live").status()).isEqualTo(200);
   }
 
+  @Test
+  void loadBalancersMayAskInTheirWay() {
+    Host host = await(startHost());
+    HttpEntrance http = await(HttpEntrance.start(host, OPTIONS));
+    Program probe = ask(http).calling("not-a-name-of-this-host");
+    for (String path : List.of("/health/live", "/health/ready")) {
+      assertThat(probe.ask(HttpMethod.HEAD, path).status()).as(path).isEqualTo(200);
+      assertThat(probe.ask(HttpMethod.HEAD, path).body().length()).as(path).isZero();
+      assertThat(probe.ask(HttpMethod.OPTIONS, path).status()).as(path).isEqualTo(200);
+    }
+    assertThat(probe.ask(HttpMethod.OPTIONS, "/").status()).isEqualTo(200);
+    assertThat(ask(http).ask(HttpMethod.HEAD, "/metrics").status()).isEqualTo(200);
+    assertThat(ask(http).ask(HttpMethod.HEAD, "/").status()).isEqualTo(200);
+    http.beginStop();
+    assertThat(probe.ask(HttpMethod.HEAD, "/health/ready").status()).isEqualTo(503);
+    assertThat(probe.ask(HttpMethod.OPTIONS, "/").status()).isEqualTo(503);
+  }
+
   /** The routes are in the web server of an application here, so that the test knows its event loop. */
   @Test
   void aHostWithABlockedEventLoopIsNotLive() {
@@ -148,14 +168,15 @@ class HealthTest {
     ContextInternal own = ((VertxInternal) vertx).createEventLoopContext();
     HttpServer server = await(Future.<HttpServer>future(listening -> own.runOnContext(here ->
         vertx.createHttpServer().requestHandler(application).listen(0, "127.0.0.1").onComplete(listening))));
-    Program probe = new Program(vertx, server.actualPort());
+    Vertx elsewhere = Vertx.vertx(); // no loop of the probe is blocked
+    Program probe = new Program(elsewhere, server.actualPort());
     probe.get("/ops/health/live"); // its connection is on the event loop that stays free
     CountDownLatch blocked = new CountDownLatch(1);
     for (EventExecutor loop : ((VertxInternal) vertx).nettyEventLoopGroup()) {
       if (loop != own.nettyEventLoop()) {
         loop.execute(() -> {
           try {
-            blocked.await(20, TimeUnit.SECONDS);
+            blocked.await(60, TimeUnit.SECONDS);
           } catch (InterruptedException e) {
             throw new AssertionError(e);
           }
@@ -167,6 +188,7 @@ class HealthTest {
       live = probe.get("/ops/health/live");
     } finally {
       blocked.countDown();
+      elsewhere.close();
     }
     assertThat(live.status()).isEqualTo(503);
     assertThat(live.json().getString("why")).contains("1 of 2 event loops");

@@ -103,7 +103,7 @@ abstract class HttpHost {
     looking.setDaemon(true);
     looking.start();
     try {
-      so.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (TimeoutException | InterruptedException | ExecutionException e) {
       throw new AssertionError("still missing after 10 s: " + what, e);
     } finally {

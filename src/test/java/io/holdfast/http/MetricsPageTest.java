@@ -2,6 +2,9 @@ package io.holdfast.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.access.NamePattern;
 import io.holdfast.http.Program.Answer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** The metrics as Prometheus reads them, and in the registry of an application. */
 class MetricsPageTest extends HttpHost {
@@ -36,6 +40,20 @@ class MetricsPageTest extends HttpHost {
         .anySatisfy(line -> assertThat(line).startsWith("holdfast_received_bytes_total{entrance=\"http\"} "))
         .anySatisfy(line -> assertThat(line).startsWith("jvm_memory_used_bytes"))
         .noneSatisfy(line -> assertThat(line).contains("clicks"));
+  }
+
+  @Test
+  void theFirstRequestLogsNothing() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    Logger micrometer = (Logger) LoggerFactory.getLogger("io.micrometer");
+    micrometer.addAppender(lines);
+    try {
+      assertThat(stranger(entrance(options())).get("/metrics").status()).isEqualTo(200);
+    } finally {
+      micrometer.detachAppender(lines);
+    }
+    assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).isEmpty();
   }
 
   @Test

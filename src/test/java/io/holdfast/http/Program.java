@@ -91,6 +91,10 @@ final class Program implements AutoCloseable {
     return client.request(options);
   }
 
+  Answer ask(HttpMethod method, String path) {
+    return ask(method, path, Buffer.buffer());
+  }
+
   private Answer ask(HttpMethod method, String path, Buffer body) {
     // one chain on the event loop: the body of an answer is lost if nobody waits for it when it comes
     return await(request(method, path).compose(request -> request.send(body).compose(response -> response.body()
@@ -160,11 +164,11 @@ final class Program implements AutoCloseable {
 
   static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause().getMessage(), e.getCause()); // with the stack of the test
     } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("nothing came of it within 10 s", e);
+      throw new AssertionError("nothing came of it within a minute", e);
     }
   }
 

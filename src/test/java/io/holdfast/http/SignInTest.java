@@ -79,6 +79,19 @@ class SignInTest extends HttpHost {
   }
 
   @Test
+  void whoHasBeenSilentForAWhileIsNoClientButStaysSignedIn() {
+    HttpOptions options = options();
+    options.listedMs = 0;
+    HttpEntrance entrance = entrance(options);
+    Program browser = stranger(entrance);
+    browser.prove(KEY, new JsonObject().put("name", "closed"));
+    Program other = program();
+    eventually("the closed browser to leave the clients", () ->
+        other.get("/api/clients?prefix=closed").json().getJsonArray("clients").isEmpty());
+    assertThat(browser.get("/api/clients?prefix=closed").json().getJsonArray("clients")).as("it is back").hasSize(1);
+  }
+
+  @Test
   void aWrongKeyIsRefused() {
     Answer answer = stranger().prove("a wrong key", new JsonObject());
     assertThat(answer.status()).isEqualTo(403);
@@ -224,6 +237,22 @@ class SignInTest extends HttpHost {
     assertThat(program.get("/api/session").status()).isEqualTo(401);
     other.without(Calls.SESSION);
     eventually("the lock being free", () -> other.call("/api/objects/door/locked", "").equals(false));
+  }
+
+  @Test
+  void aCallThatIsSentAgainWithItsNumberRunsOnce() {
+    make("counter", "repeats");
+    Program program = stranger();
+    String session = program.prove(KEY, new JsonObject().put("lease", 60_000)).json().getString("session");
+    program.with(Calls.NUMBER, "1");
+    assertThat(program.post("/api/objects/repeats/add", "").message()).contains("belongs to a session");
+    program.with(Calls.SESSION, session);
+    assertThat(program.call("/api/objects/repeats/add", "")).isEqualTo(1);
+    assertThat(program.call("/api/objects/repeats/add", "")).as("the first answer").isEqualTo(1);
+    program.with(Calls.NUMBER, "2").with(Calls.FLOOR, "2");
+    assertThat(program.call("/api/objects/repeats/add", "")).isEqualTo(2);
+    program.with(Calls.NUMBER, "two");
+    assertThat(program.post("/api/objects/repeats/add", "").status()).isEqualTo(400);
   }
 
   @Test

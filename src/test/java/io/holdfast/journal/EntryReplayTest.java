@@ -33,7 +33,7 @@ class EntryReplayTest {
 
   private void writeSnapshot(TermIndex at, long numbers, String text) throws IOException {
     Path unfinished = files.unfinishedSnapshot(at);
-    try (SnapshotFile.Output out = new SnapshotFile.Output(unfinished, at.getTerm(), numbers)) {
+    try (SnapshotFile.Output out = new SnapshotFile.Output(unfinished, at.getTerm(), new LogHead(1, numbers))) {
       out.object(new Kept(Records.made("ann", 1), 1, List.of(), List.of(), List.of()));
       out.fact(Records.CODEC.encode(new Records.Said(text)));
       out.finish();
@@ -47,7 +47,7 @@ class EntryReplayTest {
   }
 
   private static byte[] records(long term, long numbers, JournalRecord record) {
-    RecordOutput out = Entry.begin(64, term, numbers);
+    RecordOutput out = Entry.begin(64, term, new LogHead(1, numbers));
     Entry.record(out, RecordCodec.encode(record));
     return Entry.end(out);
   }

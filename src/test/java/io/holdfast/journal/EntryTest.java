@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryTest {
   private static byte[] entry(byte[]... records) {
-    RecordOutput out = Entry.begin(16, 3, 77);
+    RecordOutput out = Entry.begin(16, 3, new LogHead(1, 77));
     for (byte[] record : records) {
       Entry.record(out, record);
     }
@@ -60,6 +60,19 @@ class EntryTest {
     assertThat(failed.getMessage()).isEqualTo("no");
     assertThat(failed.remoteStack()).isEqualTo("at …");
     assertThat(turn.answers().get(2).failure()).isInstanceOf(HoldfastException.Full.class).hasMessage("it is full");
+  }
+
+  @Test
+  void theTurnsOfABatchAreAllThereOrNone() {
+    byte[] batch = RecordCodec.encode(new BatchRecord(List.of(Records.said("ann", 1, 4, "a"),
+        Records.said("bob", 2, 7, "b"))));
+    assertThat(read(entry(batch)).stream().map(turn -> ((Turn) turn).firstNumber())).containsExactly(4L, 7L);
+    for (int end = 1; end < batch.length; end++) {
+      List<StoredRecord> read = new ArrayList<>();
+      int cut = end;
+      assertThatThrownBy(() -> RecordCodec.decode(batch, 0, cut, read::add)).isInstanceOf(MalformedRecord.class);
+      assertThat(read).isEmpty();
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,7 @@ class JournalDamageTest extends JournalOnDisk {
 
   @Test
   void aLogThatIsCutAtAnyByteStartsWithWhatIsWholeBeforeTheCut() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     MemoryReplica replica = new MemoryReplica();
     Diary diary = new Diary(Records.made("ann", 1));
     await(append(journal, diary.made), "the making");
@@ -65,7 +67,7 @@ class JournalDamageTest extends JournalOnDisk {
       }
       Files.write(segment, Arrays.copyOf(whole, cut));
       MemoryReplica back = new MemoryReplica();
-      RaftJournal again = start(back);
+      DiskJournal again = start(back);
       assertThat(back.diaries.get(1L).said).as("started after a cut at %d", cut).isEqualTo(said("ann", 5));
       await(append(again, Records.said("ann", 1, 6, "again")), "a turn after the cut");
       stop(again);
@@ -74,7 +76,7 @@ class JournalDamageTest extends JournalOnDisk {
 
   /** The machine failed while the last entry of 4,000 bytes was being written; some of its sectors are as they were. */
   private void aTurnOfWhichIsMissing(ToIntFunction<Integer> from, ToIntFunction<Integer> to) throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 3);
     int end = (int) SegmentFile.of(lastSegment()).scan(entry -> { }).end();
     await(append(journal, Records.said("ann", 1, 4, "w".repeat(4_000))), "a turn");
@@ -117,14 +119,14 @@ class JournalDamageTest extends JournalOnDisk {
   @Test
   void anEntryWithZerosThatAreNoSectorIsDamaged() throws IOException {
     aTurnOfWhichIsMissing(end -> sector(end, 3) + 1, end -> sector(end, 4));
-    RaftJournal damaged = open(options());
+    DiskJournal damaged = open(options());
     assertThatThrownBy(() -> await(damaged.start(new MemoryReplica()), "the start")).isInstanceOf(BadJournal.class)
         .hasMessageContaining("Nothing was changed");
   }
 
   @Test
   void aCopyOfARunningJournalStarts(@TempDir Path copy) throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 300);
     try (Stream<Path> all = Files.walk(directory)) {
       for (Path file : all.skip(1).toList()) { // as a machine that fails now leaves it: written ahead, not closed
@@ -138,7 +140,7 @@ class JournalDamageTest extends JournalOnDisk {
 
   @Test
   void aFlippedBitAnywhereIsFoundAndNothingIsChanged() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 1);
     for (int i = 2; i <= 5; i++) {
       await(append(journal, Records.said("ann", 1, i, "ann " + i)), "a turn");
@@ -160,13 +162,13 @@ class JournalDamageTest extends JournalOnDisk {
       found++;
     }
     assertThat(found).isGreaterThan(100);
-    RaftJournal refused = open(options());
+    DiskJournal refused = open(options());
     assertThatThrownBy(() -> await(refused.start(new MemoryReplica()), "the start")).isInstanceOf(BadJournal.class);
   }
 
   @Test
   void missingSegmentsAreMissed() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     MemoryReplica replica = new MemoryReplica();
     fill(journal, replica, "ann", 1, 1);
     for (int i = 2; i < 30; i++) {
@@ -176,7 +178,7 @@ class JournalDamageTest extends JournalOnDisk {
     List<Path> closed = files("log_\\d+-\\d+");
     assertThat(closed).hasSizeGreaterThan(1);
     Files.move(closed.get(1), directory.resolve("elsewhere"));
-    RaftJournal refused = open(options());
+    DiskJournal refused = open(options());
     assertThatThrownBy(() -> await(refused.start(new MemoryReplica()), "the start")).isInstanceOf(BadJournal.class)
         .hasMessageContaining("lacks the entries").hasMessageContaining("from a backup");
   }
@@ -184,7 +186,7 @@ class JournalDamageTest extends JournalOnDisk {
   @Test
   @LongTest
   void aSegmentThatWasJustBegunMayBeAnything() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 5);
     stop(journal);
     Path open = lastSegment();
@@ -206,7 +208,7 @@ class JournalDamageTest extends JournalOnDisk {
         Files.writeString(next, begun);
       }
       MemoryReplica back = new MemoryReplica();
-      RaftJournal again = start(back);
+      DiskJournal again = start(back);
       assertThat(back.diaries.get(1L).said).as("begun with %d bytes", begun.length()).isEqualTo(said("ann", 5));
       await(append(again, Records.said("ann", 1, 6, "ann 6")), "a turn");
       stop(again);
@@ -218,7 +220,7 @@ class JournalDamageTest extends JournalOnDisk {
 
   @Test
   void aClosedSegmentThatEndsTooEarlyIsRefused() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 1);
     for (int i = 2; i < 14; i++) {
       await(append(journal, Records.said("ann", 1, i, "q".repeat(900_000))), "a turn");
@@ -231,7 +233,7 @@ class JournalDamageTest extends JournalOnDisk {
     try (FileChannel channel = FileChannel.open(closed, StandardOpenOption.WRITE)) {
       channel.truncate(starts.get(starts.size() - 1));
     }
-    RaftJournal refused = open(options());
+    DiskJournal refused = open(options());
     assertThatThrownBy(() -> await(refused.start(new MemoryReplica()), "the start")).isInstanceOf(BadJournal.class)
         .hasMessageContaining(closed.getFileName().toString()).hasMessageContaining("in its name");
   }
@@ -245,7 +247,7 @@ class JournalDamageTest extends JournalOnDisk {
   }
 
   private void refused(String what, String why) {
-    RaftJournal refused = open(options());
+    DiskJournal refused = open(options());
     assertThatThrownBy(() -> await(refused.start(new MemoryReplica()), "the start")).as(what)
         .isInstanceOf(BadJournal.class).hasMessageContaining(why).hasMessageContaining("from a backup");
     stop(refused);
@@ -253,7 +255,7 @@ class JournalDamageTest extends JournalOnDisk {
 
   @Test
   void aLogThatIsNotThereIsMissed() throws IOException {
-    RaftJournal journal = start(new MemoryReplica());
+    DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 10);
     stop(journal);
     Path log = new LogFiles(directory).directory();
@@ -271,14 +273,42 @@ class JournalDamageTest extends JournalOnDisk {
       Files.move(elsewhere, current.resolve(file));
     }
     Files.write(elsewhere, Files.readAllBytes(current.resolve("raft-meta.conf")));
-    Files.write(current.resolve("raft-meta.conf"), new byte[0]);
-    refused("no configuration", "raft-meta.conf");
+    Files.write(current.resolve("raft-meta.conf"), new byte[] {1});
+    refused("no configuration", "its raft-meta.conf is damaged");
     Files.move(elsewhere, current.resolve("raft-meta.conf"), StandardCopyOption.REPLACE_EXISTING);
     Files.move(current, elsewhere);
     refused("its log", "its log is missing");
     Files.move(elsewhere, current);
     remove(directory.resolve("raft"));
     refused("all of them", "is missing");
+  }
+
+  /** What Ratis leaves if it writes them while the disk is full. */
+  @Test
+  void filesBesideTheLogThatHaveLostTheirContentsGetThemAgain() throws IOException {
+    DiskJournal journal = start(new MemoryReplica());
+    fill(journal, new MemoryReplica(), "ann", 1, 10);
+    stop(journal);
+    LogFiles log = new LogFiles(directory);
+    List<String> voters = log.voters();
+    long[] term = {0};
+    SegmentFile.of(lastSegment()).scan(entry -> term[0] = entry.term());
+    Path vote = log.directory().resolve("current").resolve("raft-meta");
+    Files.write(vote, new byte[0]);
+    Files.write(vote.resolveSibling("raft-meta.conf"), new byte[0]);
+    new VoterFiles(log).repair();
+    assertThat(log.voters()).isEqualTo(voters);
+    Properties contents = new Properties();
+    contents.load(new StringReader(Files.readString(vote)));
+    assertThat(contents.getProperty("votedFor")).as("a vote that it may not have given").isEmpty();
+    assertThat(Long.parseLong(contents.getProperty("term"))).as("the term").isGreaterThan(term[0] + 1_000_000_000);
+    String repaired = Files.readString(vote);
+    new VoterFiles(log).repair();
+    assertThat(vote).as("after it was repaired").hasContent(repaired);
+    MemoryReplica back = new MemoryReplica();
+    DiskJournal again = start(back);
+    assertThat(back.diaries.get(1L).said).hasSize(10);
+    await(append(again, Records.said("ann", 1, 11, "again")), "a turn in the later term");
   }
 
   @Test
@@ -310,7 +340,7 @@ class JournalDamageTest extends JournalOnDisk {
           Files.delete(current.resolve("raft-meta.conf"));
         }
       }
-      RaftJournal journal = start(new MemoryReplica());
+      DiskJournal journal = start(new MemoryReplica());
       await(append(journal, Records.made("ann", journal.newNumber())), "a record after " + left);
       stop(journal);
       assertThat(Files.readString(json)).as(left).contains("\"begun\" : true");

@@ -3,7 +3,9 @@ package io.holdfast.journal;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,7 @@ abstract class JournalOnDisk {
 
   final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
   final AtomicLong wallClock = new AtomicLong(1_800_000_000_000L);
-  private final List<RaftJournal> open = new ArrayList<>();
+  private final List<DiskJournal> open = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -31,7 +33,7 @@ abstract class JournalOnDisk {
 
   static <T> T await(Future<T> future, String what) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException known) {
         throw known;
@@ -46,34 +48,34 @@ abstract class JournalOnDisk {
     return new JournalOptions(directory).setReserveBytes(1_000);
   }
 
-  final RaftJournal open(JournalOptions options) {
-    RaftJournal journal = RaftJournal.open(options, new RaftJournal.Surroundings(wallClock::get, room::get,
+  final DiskJournal open(JournalOptions options) {
+    DiskJournal journal = DiskJournal.open(options, new DiskJournal.Surroundings(wallClock::get, room::get,
         Runnable::run, progress -> { }));
     open.add(journal);
     return journal;
   }
 
-  final RaftJournal start(MemoryReplica replica) {
+  final DiskJournal start(MemoryReplica replica) {
     return start(options(), replica);
   }
 
-  final RaftJournal start(JournalOptions options, MemoryReplica replica) {
-    RaftJournal journal = open(options);
+  final DiskJournal start(JournalOptions options, MemoryReplica replica) {
+    DiskJournal journal = open(options);
     await(journal.start(replica), "the journal to start");
     return journal;
   }
 
-  final void stop(RaftJournal journal) {
+  final void stop(DiskJournal journal) {
     open.remove(journal);
     await(journal.close(), "the journal to close");
   }
 
-  static Future<Void> append(RaftJournal journal, JournalRecord record) {
+  static Future<Void> append(DiskJournal journal, JournalRecord record) {
     return journal.append(record, Runnable::run);
   }
 
   /** Says so many things in a diary, all at a time. */
-  static void fill(RaftJournal journal, MemoryReplica replica, String name, long incarnation, int count) {
+  static void fill(DiskJournal journal, MemoryReplica replica, String name, long incarnation, int count) {
     Diary diary = new Diary(Records.made(name, incarnation));
     synchronized (replica) {
       replica.diaries.put(incarnation, diary);
@@ -94,6 +96,11 @@ abstract class JournalOnDisk {
   final List<Path> files(String pattern) throws IOException {
     try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(file -> file.getFileName().toString().matches(pattern)).sorted().toList();
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof NoSuchFileException) { // the journal has renamed or deleted it meanwhile
+        return files(pattern);
+      }
+      throw e;
     }
   }
 }

@@ -22,7 +22,7 @@ public final class KeepingJournal implements Journal {
   public synchronized Future<Void> append(JournalRecord record, ReplyContext context) {
     byte[] bytes = RecordCodec.encode(record);
     if (filling == null) {
-      filling = Entry.begin(256, 1, 0);
+      filling = Entry.begin(256, 1, new LogHead(1, 0));
     }
     Entry.record(filling, bytes);
     if (++filled == RECORDS_IN_AN_ENTRY) {

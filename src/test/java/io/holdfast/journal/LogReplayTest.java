@@ -24,7 +24,7 @@ class LogReplayTest {
   }
 
   private static byte[] entry(long term, long numbers, JournalRecord... records) {
-    RecordOutput out = Entry.begin(64, term, numbers);
+    RecordOutput out = Entry.begin(64, term, new LogHead(1, numbers));
     for (JournalRecord record : records) {
       Entry.record(out, RecordCodec.encode(record));
     }
@@ -63,9 +63,9 @@ class LogReplayTest {
   void aSnapshotDoesNotBeginBetweenTheParts() {
     byte[] record = RecordCodec.encode(Records.said("ann", 1, 1, "x".repeat(3 * Entry.MOST_BYTES / 2)));
     List<byte[]> parts = Entry.parts(record, Entry.MOST_BYTES);
-    RecordOutput first = Entry.begin(64, 3, 1);
+    RecordOutput first = Entry.begin(64, 3, new LogHead(1, 1));
     Entry.record(first, parts.get(0));
-    RecordOutput last = Entry.begin(64, 3, 1);
+    RecordOutput last = Entry.begin(64, 3, new LogHead(1, 1));
     Entry.record(last, parts.get(1));
     apply(3, 10, entry(3, 1, Records.made("ann", 1)));
     apply(3, 11, Entry.end(first));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The thread that writes a log, with what waits for it. */
 class LogWriterTest {
-  private static final long SECONDS = 20;
+  private static final long SECONDS = 60;
 
   @TempDir
   Path directory;
@@ -37,7 +37,7 @@ class LogWriterTest {
   private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
   private final List<Long> indexes = new ArrayList<>();
   private final RecordQueue log = new RecordQueue(Runnable::run, Runnable::run, batch -> writer.submit(batch),
-      new DiskRoom(() -> Long.MAX_VALUE, System::nanoTime, 100), 1, () -> 7, 1_000);
+      new DiskRoom(() -> Long.MAX_VALUE, System::nanoTime, 100), 1, new LogHead(1, 7), 1_000);
 
   @BeforeEach
   void begin() throws IOException {

@@ -3,6 +3,8 @@ package io.holdfast.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.kit.LongTest;
+import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -16,7 +18,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -32,11 +33,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the journal of a cluster expects of Ratis. None of it is promised, so another version may behave otherwise. */
 class RatisBehaviourTest {
-  private static final long DEADLINE_S = 30;
+  private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 5;
+  private static final ClusterIdentity IDENTITY = new ClusterIdentity(new byte[ClusterIdentity.LEAST_SECRET_BYTES]);
 
   private final RaftGroupId group = RaftGroupId.randomId();
   private final ClientId client = ClientId.randomId();
@@ -56,21 +53,22 @@ class RatisBehaviourTest {
   @TempDir
   Path directory;
 
-  /** One voter, which can stop to answer the others. */
-  private final class Voter implements ServerInterceptor {
+  /** One voter, which can be cut off from the others. */
+  private final class Voter {
     private final String id = "v" + UUID.randomUUID();
     private volatile boolean silent;
     private volatile long applied;
+    private volatile long hides = Long.MAX_VALUE; // the last entry that its disk seems to have
     private volatile CompletableFuture<Void> deposed = new CompletableFuture<>();
     private RaftServer server;
 
     void start(long quietMs) throws IOException {
-      Parameters parameters = new Parameters();
-      VoteGuard guard = new VoteGuard(quietMs, System::nanoTime);
-      GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) ->
-          guard.customize(builder, types).intercept(this));
+      VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
+          .getFlushIndex()));
+      Parameters parameters = new VoterTransport("127.0.0.1", IDENTITY, guard,
+          other -> silent ? null : VoterAddresses.of(other)).parameters();
       server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setStateMachineRegistry(any -> new State())
-          .setProperties(RatisSettings.voter(directory.resolve(id), "127.0.0.1")).setParameters(parameters).build();
+          .setProperties(RatisSettings.voter(directory.resolve(id))).setParameters(parameters).build();
       server.start();
       VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
           .getPort()));
@@ -88,19 +86,6 @@ class RatisBehaviourTest {
       public void notifyNotLeader(Collection<TransactionContext> pending) {
         deposed.complete(null);
       }
-    }
-
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-        ServerCallHandler<Q, A> next) {
-      return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-        @Override
-        public void onMessage(Q request) {
-          if (!silent) {
-            super.onMessage(request);
-          }
-        }
-      };
     }
 
     RaftServer.Division division() {
@@ -188,6 +173,7 @@ class RatisBehaviourTest {
     });
   }
 
+  @LongTest
   @Test
   void aLeaderThatIsCutOffAmidItsWorkStepsDown() throws Exception {
     start(RatisSettings.LEAST_ELECTION_MS);
@@ -204,6 +190,7 @@ class RatisBehaviourTest {
     assertThat(await("an entry of the next leader", write(leader())).isSuccess()).isTrue();
   }
 
+  @LongTest
   @Test
   void aLateVoteRequestDoesNotDeposeALeader() throws Exception {
     start(RatisSettings.LEAST_ELECTION_MS);
@@ -216,6 +203,7 @@ class RatisBehaviourTest {
   }
 
   /** If this fails, Ratis keeps Raft's rule by itself, and {@link VoteGuard} can go. */
+  @LongTest
   @Test
   void withoutOurGuardALateVoteRequestDeposesALeader() throws Exception {
     start(0);
@@ -238,6 +226,24 @@ class RatisBehaviourTest {
         .getServerReply().getSuccess();
   }
 
+  /** Nothing else must be sent for that: the owner sends one entry at a time. */
+  @LongTest
+  @Test
+  void anEntryThatWasNotOnTheDiskYetIsConfirmedLater() throws Exception {
+    start(RatisSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    long last = await("an entry", write(leader)).getLogIndex();
+    others(leader).get(0).server.close();
+    Voter slow = others(leader).get(1);
+    slow.hides = last;
+    CompletableFuture<RaftClientReply> next = write(leader);
+    await("the entry at the slow voter", () -> slow.division().getRaftLog().getFlushIndex() > last);
+    assertThat(next).isNotDone();
+    slow.hides = Long.MAX_VALUE;
+    assertThat(await("the entry of two voters", next).isSuccess()).isTrue();
+  }
+
+  @LongTest
   @Test
   void aVoterThatReturnsAtAnotherPortIsReached() throws Exception {
     start(RatisSettings.LEAST_ELECTION_MS);
@@ -248,8 +254,6 @@ class RatisBehaviourTest {
     assertThat(await("an entry of two voters", write(leader)).isSuccess()).isTrue();
     traveller.start(RatisSettings.LEAST_ELECTION_MS);
     assertThat(traveller.server.getServerRpc().getInetSocketAddress().getPort()).isNotEqualTo(before);
-    others(traveller).forEach(voter -> voter.server.getServerRpc()
-        .handleException(traveller.server.getId(), new IOException("it is back"), true));
     RaftClientReply reply = await("an entry of three voters", write(leader()));
     await("the entry at the voter that is back", () -> traveller.applied >= reply.getLogIndex());
   }

@@ -10,6 +10,7 @@ import io.holdfast.journal.JournalRecord.CallNumber;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.JournalRecord.Progress;
+import io.holdfast.journal.JournalRecord.Removed;
 import io.holdfast.journal.JournalRecord.SessionEnded;
 import io.holdfast.journal.JournalRecord.SessionOpened;
 import io.holdfast.journal.StoredRecord.Kept;
@@ -36,7 +37,7 @@ class RecordBytesTest {
   private static void written(byte[] bytes, String hex) throws Exception {
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(hex.replace(" ", ""));
     assertThat(Files.readString(Path.of("docs/durability.md"))).as("the page").contains(hex);
-    RecordCodec.decode(bytes, 0, bytes.length);
+    RecordCodec.decode(bytes, 0, bytes.length, record -> { });
   }
 
   @Test
@@ -52,12 +53,20 @@ class RecordBytesTest {
     written(RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)), new FactCodec(Fact.class),
         sessions, answers)), "02 ac02 09 01 036e2f31 05 02 02 02 03 00 05 00 0474727565 00 06 01 06 046e6f6e65"
         + " 00 07 01 12 026e6f 0145 035b315d 0173 01 125b2267726f776e222c7b226279223a317d5d");
+    List<Answer> removed = List.of(new Answer("n/1", 5, Value.of(true), null, new Removed(0, 1, List.of())),
+        Answer.received("n/1", 4));
+    written(RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)), new FactCodec(Fact.class),
+        sessions, removed)), "02 ac02 09 01 036e2f31 05 02 02 02 02 00 05 02 0474727565 00 01 00 00 04 03"
+        + " 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new Dropped("jobs", 300, null)), "03 ac02 046a6f6273 00");
     written(RecordCodec.encode(new Dropped("jobs", 300, new CallNumber("n/1", 8))),
         "03 ac02 046a6f6273 01 036e2f31 08");
     written(RecordCodec.encode(new SessionOpened("n/1", new byte[] {1, 2}, 10_000, "ana")),
         "04 036e2f31 020102 904e 03616e61");
     written(RecordCodec.encode(new SessionEnded("n/1")), "05 036e2f31");
+    written(RecordCodec.encode(new BatchRecord(List.of(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)),
+        new FactCodec(Fact.class), List.of(), List.of())))),
+        "06 01 1a 02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new Kept(made, 9, sessions, List.of(7L), List.of())),
         "10 ac02 046a6f6273 057175657565 0d7b226d617873697a65223a307d 09 01 036e2f31 05 02 02 02 07 00");
     written(RecordCodec.encode(new KeptFacts(300, List.of("[\"cleared\",{}]".getBytes(StandardCharsets.UTF_8)))),
@@ -67,10 +76,10 @@ class RecordBytesTest {
 
   @Test
   void anEntryIsAsThePageHasIt() throws Exception {
-    RecordOutput entry = Entry.begin(10, 3, 300);
+    RecordOutput entry = Entry.begin(10, 3, new LogHead(2, 300));
     Entry.record(entry, RecordCodec.encode(new SessionEnded("n/1")));
     byte[] bytes = Entry.end(entry);
-    String hex = "01 03 ac02 0505036e2f31 " + HexFormat.of().formatHex(bytes, bytes.length - 4, bytes.length);
+    String hex = "02 03 ac02 0505036e2f31 " + HexFormat.of().formatHex(bytes, bytes.length - 4, bytes.length);
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(hex.replace(" ", ""));
     assertThat(Files.readString(Path.of("docs/durability.md"))).contains(hex);
   }
@@ -80,7 +89,7 @@ class RecordBytesTest {
     byte[] record = RecordCodec.encode(new SessionEnded("x".repeat(100)));
     List<byte[]> entries = new ArrayList<>();
     for (byte[] part : Entry.parts(record, 40)) {
-      RecordOutput entry = Entry.begin(10, 1, 1);
+      RecordOutput entry = Entry.begin(10, 1, new LogHead(1, 1));
       Entry.record(entry, part);
       entries.add(Entry.end(entry));
     }

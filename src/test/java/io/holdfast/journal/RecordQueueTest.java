@@ -26,7 +26,7 @@ class RecordQueueTest {
     if (failing != null) {
       throw failing;
     }
-  }, room, 1, () -> 7, 1_000);
+  }, room, 1, new LogHead(1, 7), 1_000);
 
   private Future<Void> append(ReplyContext context) {
     return log.append(new byte[] {1, 2, 3}, context);
@@ -73,7 +73,7 @@ class RecordQueueTest {
     assertThat(submitted).hasSize(1);
     patient.remove().run();
     assertThat(submitted).as("there is no room").hasSize(1);
-    assertThat(log.refusal()).contains("free some space");
+    assertThat(log.refusal(false)).contains("free some space");
     left = 1_000;
     room.look();
     log.goOn();
@@ -81,6 +81,40 @@ class RecordQueueTest {
     submitted.get(1).kept();
     assertThat(full.succeeded()).isTrue();
     assertThat(patient).isEmpty();
+  }
+
+  private void setRoom(long bytes) {
+    left = bytes;
+    room.look();
+  }
+
+  @Test
+  void readsOvertakeWhatFindsNoRoom() {
+    setRoom(10);
+    Future<Void> change = append();
+    Future<Void> read = log.confirm();
+    assertThat(submitted).extracting(RecordQueue.Batch::records).containsExactly(1);
+    submitted.get(0).kept();
+    assertThat(read.succeeded()).isTrue();
+    assertThat(change.isComplete()).isFalse();
+    setRoom(1_000);
+    log.goOn();
+    submitted.get(1).kept();
+    assertThat(change.succeeded()).isTrue();
+  }
+
+  @Test
+  void nothingComesBetweenThePartsOfARecord() {
+    Future<Void> large = log.append(new byte[Entry.MOST_BYTES + 1], Runnable::run);
+    setRoom(10);
+    Future<Void> read = log.confirm();
+    submitted.get(0).kept();
+    assertThat(submitted).as("there is no room for the other part").hasSize(1);
+    setRoom(1L << 30);
+    log.goOn();
+    submitted.get(1).kept();
+    assertThat(large.succeeded()).isTrue();
+    assertThat(read.succeeded()).isTrue();
   }
 
   @Test

@@ -2,99 +2,37 @@ package io.holdfast.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 class VoteGuardTest {
   private static final long QUIET_MS = 500;
 
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1_000); // the clock may overflow
-  private final VoteGuard guard = new VoteGuard(QUIET_MS, nanos::get);
-
-  /** A request of another voter. */
-  private final class Request extends ServerCall<Object, Object> {
-    private final List<Object> received = new ArrayList<>();
-    private final List<Object> answers = new ArrayList<>();
-    private Status status;
-
-    Request(Object message, Object answer) {
-      ServerCallHandler<Object, Object> answering = (guarded, headers) -> new Listener<Object>() {
-        @Override
-        public void onMessage(Object request) {
-          received.add(request);
-        }
-
-        @Override
-        public void onHalfClose() {
-          guarded.sendMessage(answer);
-        }
-      };
-      Listener<Object> listener = guard.interceptCall(this, new Metadata(), answering);
-      listener.onMessage(message);
-      listener.onHalfClose();
-    }
-
-    @Override
-    public void request(int messages) {
-      // there is one
-    }
-
-    @Override
-    public void sendHeaders(Metadata headers) {
-      // nobody reads them
-    }
-
-    @Override
-    public void sendMessage(Object message) {
-      answers.add(message);
-    }
-
-    @Override
-    public void close(Status end, Metadata trailers) {
-      status = end;
-    }
-
-    @Override
-    public boolean isCancelled() {
-      return false;
-    }
-
-    @Override
-    public MethodDescriptor<Object, Object> getMethodDescriptor() {
-      throw new UnsupportedOperationException();
-    }
-  }
+  private final AtomicLong stored = new AtomicLong(7);
+  private final VoteGuard guard = new VoteGuard(QUIET_MS, nanos::get, stored::get);
 
   private void pass(long ms) {
     nanos.addAndGet(ms * 1_000_000);
   }
 
   private boolean getsVote(boolean preliminary) {
-    Object vote = RequestVoteRequestProto.newBuilder().setPreVote(preliminary).build();
-    Request request = new Request(vote, "the vote");
-    if (request.received.isEmpty()) {
-      assertThat(request.status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-      assertThat(request.answers).isEmpty();
-      return false;
-    }
-    assertThat(request.received).containsExactly(vote);
-    assertThat(request.answers).containsExactly("the vote");
-    return true;
+    return getsVote("ann", 5, preliminary);
+  }
+
+  private boolean getsVote(String candidate, long term, boolean preliminary) {
+    RequestVoteRequestProto vote = RequestVoteRequestProto.newBuilder().setPreVote(preliminary).setCandidateTerm(term)
+        .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8(candidate))).build();
+    return !guard.refuses(vote);
   }
 
   private void hearFromOwner(AppendResult result) {
-    Object reply = AppendEntriesReplyProto.newBuilder().setResult(result).build();
-    assertThat(new Request("an entry", reply).answers).containsExactly(reply);
+    assertThat(guard.allows(AppendEntriesReplyProto.newBuilder().setResult(result).build())).isTrue();
   }
 
   @Test
@@ -123,6 +61,26 @@ class VoteGuardTest {
     hearFromOwner(AppendResult.NOT_LEADER);
     hearFromOwner(AppendResult.INCONSISTENCY);
     assertThat(getsVote(false)).isTrue();
+  }
+
+  @Test
+  void theOneThatAnOwnerHasChosenGetsAVoteInTheNextTerm() {
+    guard.allow("ann", 5);
+    assertThat(getsVote("bob", 6, false)).isFalse();
+    assertThat(getsVote("ann", 5, false)).isFalse();
+    assertThat(getsVote("ann", 7, false)).isFalse();
+    assertThat(getsVote("ann", 6, false)).isTrue();
+  }
+
+  @Test
+  void anEntryThatTheDiskDoesNotHaveYetIsSentAgain() {
+    assertThat(guard.allows(reply(8))).isFalse();
+    stored.set(8);
+    assertThat(guard.allows(reply(8))).isTrue();
+  }
+
+  private static AppendEntriesReplyProto reply(long index) {
+    return AppendEntriesReplyProto.newBuilder().setResult(AppendResult.SUCCESS).setMatchIndex(index).build();
   }
 
   @Test

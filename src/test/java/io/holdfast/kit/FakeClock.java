@@ -13,11 +13,22 @@ public final class FakeClock implements Clock {
   private long nowMs = 1_000;
   private long order;
   private long passesWhenReadMs;
+  private long wallAheadMs = 1_700_000_000_000L;
 
   @Override
   public long nowMs() {
     nowMs += passesWhenReadMs;
     return nowMs;
+  }
+
+  @Override
+  public long wallMs() {
+    return nowMs + wallAheadMs;
+  }
+
+  /** Somebody sets the clock on the wall, or the host was down so long. */
+  public void setWall(long ms) {
+    wallAheadMs = ms - nowMs;
   }
 
   /** From now on so much time passes, without running what is due, whenever somebody looks. */

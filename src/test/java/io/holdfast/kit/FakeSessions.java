@@ -11,6 +11,7 @@ import java.util.Set;
 public final class FakeSessions implements SessionLedger {
   private final Map<String, Set<Member>> members = new HashMap<>();
   private final Set<String> ended = new HashSet<>();
+  private final Set<String> away = new HashSet<>();
 
   @Override
   public boolean enlist(String session, Member member) {
@@ -29,6 +30,17 @@ public final class FakeSessions implements SessionLedger {
     }
   }
 
+  @Override
+  public boolean isAway(String session) {
+    return away.contains(session);
+  }
+
+  void isAway(String session, boolean now) {
+    if (now ? away.add(session) : away.remove(session)) {
+      members.getOrDefault(session, Set.of()).forEach(member -> member.presenceChanged(session));
+    }
+  }
+
   /** Whether the session's end would be told to anybody. */
   public boolean isEnlisted(String session) {
     return !members.getOrDefault(session, Set.of()).isEmpty();
@@ -38,7 +50,7 @@ public final class FakeSessions implements SessionLedger {
     ended.add(session);
     Set<Member> enlisted = members.remove(session);
     if (enlisted != null) {
-      enlisted.forEach(member -> member.sessionEnded(session));
+      enlisted.forEach(member -> member.sessionEnded(session, 0));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.kit;
 
+import io.holdfast.cluster.ClusterOfHosts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,8 @@ import java.util.List;
  * start hundreds, so they use the jar that was just built and an archive of its classes, as the launcher does.
  */
 public final class HostJvm {
+  /** A property for benchmarks: hosts get the compiler and the collector of {@code holdfast serve}. */
+  public static final String AS_SERVED = "holdfast.as.served";
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String JAR = System.getProperty("holdfast.jar", ""); // empty while unit tests run
   public static final String CLASS_PATH = JAR.isEmpty() ? System.getProperty("java.class.path")
@@ -34,8 +37,10 @@ public final class HostJvm {
   }
 
   private static List<String> options() {
-    List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-        "-Dio.netty.jfr.enabled=false"));
+    List<String> options = new ArrayList<>(List.of("-Dio.netty.jfr.enabled=false"));
+    if (!Boolean.getBoolean(AS_SERVED)) {
+      options.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    }
     if (!JAR.isEmpty()) {
       Path archive = Path.of(JAR).resolveSibling("class-archive");
       try (FileChannel one = FileChannel.open(Path.of(archive + ".lock"), StandardOpenOption.CREATE,
@@ -55,8 +60,10 @@ public final class HostJvm {
 
   private static void make(Path archive) throws IOException {
     Path data = Files.createTempDirectory("rehearsal");
+    Files.writeString(data.resolve("secret"), "the secret of a rehearsal");
     run("-Xshare:off", "-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=" + archive + ".classes", "-cp", JAR,
-        "io.holdfast.cli.Rehearsal", data.toString());
+        "io.holdfast.cli.Rehearsal", data.toString(), "--cluster", ClusterOfHosts.freeAddress(), "--expect", "1",
+        "--cluster-secret-file", "secret");
     run("-Xshare:dump", "-XX:SharedClassListFile=" + archive + ".classes", "-XX:SharedArchiveFile=" + archive, "-cp",
         JAR);
   }

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 /** A call that remembers its answer. */
 public final class KitCall extends Call {
   private final HoldfastException refusal; // null when its caller receives everything
+  private final boolean confirms;
   private final List<KitCall> answeredInOrder;
   private final Consumer<KitCall> onAnswer;
   private Value result;
@@ -20,9 +21,11 @@ public final class KitCall extends Call {
   private int answers;
 
   KitCall(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
-      Guard guard, HoldfastException refusal, List<KitCall> answeredInOrder, Consumer<KitCall> onAnswer) {
+      Guard guard, HoldfastException refusal, boolean confirms, List<KitCall> answeredInOrder,
+      Consumer<KitCall> onAnswer) {
     super(target, operation, arguments, caller, deadlineMs, guard);
     this.refusal = refusal;
+    this.confirms = confirms;
     this.answeredInOrder = answeredInOrder;
     this.onAnswer = onAnswer;
   }
@@ -30,6 +33,11 @@ public final class KitCall extends Call {
   @Override
   public HoldfastException refusalOf(Value offered) {
     return refusal;
+  }
+
+  @Override
+  public boolean confirms() {
+    return confirms;
   }
 
   @Override

@@ -25,6 +25,7 @@ public final class KitRequest {
   private long incarnation = CallTarget.ANY;
   private Guard guard;
   private HoldfastException refusal;
+  private boolean confirms;
 
   KitRequest(ObjectKit kit, String operation, Object[] arguments) {
     this.kit = kit;
@@ -84,10 +85,16 @@ public final class KitRequest {
     return this;
   }
 
+  /** Its client says when it has received what the call removed. */
+  public KitRequest confirming() {
+    confirms = true;
+    return this;
+  }
+
   public KitCall send() {
     Arguments arguments = Arguments.mixed(names.toArray(new String[0]), values.toArray(new Value[0]));
     return kit.send(new KitCall(new CallTarget(ObjectKit.NAME, incarnation), operation, arguments,
-        new Caller(session, holder, callId, floor, open), deadlineMs, guard, refusal, kit.answered(),
+        new Caller(session, holder, callId, floor, open), deadlineMs, guard, refusal, confirms, kit.answered(),
         kit::wasAnswered));
   }
 }

@@ -6,8 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A test that takes long, or installs packages: only thorough runs include it, see {@link TestExtent}. */
-@Target(ElementType.METHOD)
+/**
+ * A test, or a class of them, that takes long or installs packages: only thorough runs include it, see {@link
+ * TestExtent}.
+ */
+@Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(named = "holdfast.tests", matches = "long|full",
     disabledReason = "takes long; -Dholdfast.tests=long includes it")

@@ -7,13 +7,15 @@ import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.object.Clock;
-import io.holdfast.object.ObjectHost;
+import io.holdfast.object.ObjectClient;
+import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.SharedObject;
+import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -59,6 +61,7 @@ public final class ObjectKit implements AutoCloseable {
   private final List<Object> earlier; // facts of the object before it was rebuilt here
   private final FakeClock clock = new FakeClock();
   private final FakeSessions sessions = new FakeSessions();
+  private final FakeClient client;
   private final RecordingJournal journal;
   private final FaultyJournal faults;
   private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -75,11 +78,18 @@ public final class ObjectKit implements AutoCloseable {
 
   private ObjectKit(ObjectType type, DictValue options, SharedObject<?> object, ObjectLimits limits,
       List<Object> earlier, long lastToken) {
+    this(type, options, object, limits, earlier, lastToken, new FakeClient(), new FakeClock().wallMs());
+  }
+
+  private ObjectKit(ObjectType type, DictValue options, SharedObject<?> object, ObjectLimits limits,
+      List<Object> earlier, long lastToken, FakeClient client, long wallMs) {
+    this.client = client;
+    clock.setWall(wallMs);
     this.limits = limits;
     this.earlier = earlier;
     this.type = type;
     this.lastToken = lastToken;
-    journal = new RecordingJournal(type.facts());
+    journal = new RecordingJournal(type.facts(), type.model().declaration() != SharedPool.class);
     faults = new FaultyJournal(journal);
     runtime = new ObjectRuntime(NAME, INCARNATION, type, options, object, new Host());
     Replay.into(runtime, earlier);
@@ -125,7 +135,8 @@ public final class ObjectKit implements AutoCloseable {
 
   /** The same on a host that has another class under the type's name. */
   public ObjectKit restartedAs(ObjectType other) {
-    return new ObjectKit(other, runtime.options(), other.create(runtime.options()), limits, allFacts(), lastToken);
+    return new ObjectKit(other, runtime.options(), other.create(runtime.options()), limits, allFacts(), lastToken,
+        client, clock.wallMs());
   }
 
   /** What whoever makes an object of its name asks it first. */
@@ -191,6 +202,20 @@ public final class ObjectKit implements AutoCloseable {
     return clock.nowMs();
   }
 
+  public FakeClock clock() {
+    return clock;
+  }
+
+  /** The object as a client of others. A restarted object goes on with it. */
+  public FakeClient client() {
+    return client;
+  }
+
+  /** Runs what was left for later, such as the answers of calls that the object made. */
+  public void settle() {
+    runTasksUnlessHeld();
+  }
+
   /** Moves the clock on without running any timer, as when the event loop is late. */
   public void passTimeWithLateTimers(long ms) {
     clock.jump(ms);
@@ -220,6 +245,12 @@ public final class ObjectKit implements AutoCloseable {
 
   public void endSession(String session) {
     sessions.end(session);
+    runTasksUnlessHeld();
+  }
+
+  /** The connection of the session breaks, or the client resumes it. */
+  public void isAway(String session, boolean now) {
+    sessions.isAway(session, now);
     runTasksUnlessHeld();
   }
 
@@ -380,7 +411,7 @@ public final class ObjectKit implements AutoCloseable {
     verify();
   }
 
-  private final class Host implements ObjectHost {
+  private final class Host implements ObjectEnvironment {
     @Override
     public Clock clock() {
       return clock;
@@ -435,6 +466,11 @@ public final class ObjectKit implements AutoCloseable {
     @Override
     public boolean shortOfMemory() {
       return shortOfMemory || memoryLasts-- <= 0;
+    }
+
+    @Override
+    public ObjectClient client() {
+      return client;
     }
 
     @Override

@@ -168,7 +168,7 @@ public final class PythonScript {
       Process process = builder.start();
       if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
         new ProcessBuilder("kill", "-ABRT", String.valueOf(process.pid())).start().waitFor();
-        if (!process.waitFor(10, TimeUnit.SECONDS)) { // it says where its threads are, if it was started for that
+        if (!process.waitFor(60, TimeUnit.SECONDS)) { // it says where its threads are, if it was started for that
           process.destroyForcibly();
         }
         fail(String.join(" ", command) + " did not end within " + seconds + " s: " + Files.readString(errors));

@@ -17,8 +17,10 @@ public final class RecordingJournal implements Journal {
   private final FactCodec codec;
   private final List<TurnRecord> turns = new ArrayList<>();
   private final List<Object> facts = new ArrayList<>();
+  private final boolean getsAll; // not of a pool, which passes its calls on
 
-  RecordingJournal(FactCodec codec) {
+  RecordingJournal(FactCodec codec, boolean getsAll) {
+    this.getsAll = getsAll;
     this.codec = codec;
   }
 
@@ -27,8 +29,10 @@ public final class RecordingJournal implements Journal {
     if (!(record instanceof TurnRecord turn)) {
       return Future.succeededFuture(); // its end
     }
-    assertThat(turn.facts().size() + turn.answers().size()).as("what a turn is kept for").isPositive();
-    assertThat(turn.firstNumber()).as("the number of a turn's first fact").isEqualTo(facts.size() + 1);
+    assertThat(turn.facts().size() + turn.answers().size() + turn.sessions().size()).as("what a turn is kept for")
+        .isPositive();
+    assertThat(turn.firstNumber()).as("the number of a turn's first fact")
+        .isBetween(facts.size() + 1L, getsAll ? facts.size() + 1L : Long.MAX_VALUE);
     turns.add(turn);
     turn.facts().forEach(fact -> facts.add(codec.decode(codec.encode(fact))));
     return Future.succeededFuture();

@@ -33,6 +33,11 @@ public final class TestExtent {
     return isFull() ? full : usual;
   }
 
+  /** The value for a quick, a long or a full run. */
+  public static int of(int quick, int usual, int full) {
+    return EXTENT.equals("quick") ? quick : of(usual, full);
+  }
+
   /** The newest; in a long run also the oldest, in a full run all. @param versions the oldest first */
   public static <T> List<T> some(List<T> versions) {
     int last = versions.size() - 1;

@@ -34,8 +34,9 @@ public final class Replay {
   /** A new object that was made so, without facts and without a context. */
   public static ObjectRuntime unborn(Made made, ObjectType type) {
     return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
-        false, new ObjectVerticle.HostServices(new MemoryJournal(), new MemoryJournal(), null, new ObjectLimits(),
-            () -> false, any -> CallMeter.NONE, new ObjectsInUse(), gone -> Future.succeededFuture())).runtime();
+        false, new ObjectVerticle.ObjectServices(new MemoryJournal(), new MemoryJournal(), null, new ObjectLimits(),
+            () -> false, any -> CallMeter.NONE, new ObjectsInUse(), gone -> Future.succeededFuture(),
+            any -> null)).runtime();
   }
 
   /** What a snapshot has of it. */

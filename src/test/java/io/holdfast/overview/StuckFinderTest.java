@@ -102,6 +102,15 @@ class StuckFinderTest {
   }
 
   @Test
+  void callsThatNoWorkerTakes() {
+    assertThat(only(stuck(List.of(), object("workers", List.of(), List.of(), new Use.Pool(3, 4, 9), LONG)),
+        Reason.NO_TAKER)).isEqualTo("workers: Calls that wait for a worker: 3. Calls that occupy the workers: 4. None "
+        + "has ended for 4 min.");
+    assertThat(stuck(List.of(), object("workers", List.of(), List.of(), new Use.Pool(0, 4, 9), LONG))).isEmpty();
+    assertThat(stuck(List.of(), object("workers", List.of(), List.of(), new Use.Pool(3, 4, 9), 1_000))).isEmpty();
+  }
+
+  @Test
   void aHostThatRefusesWritesIsStuckItself() {
     NodeView full = new NodeView(new Node("n", "10.0.0.1:7880", true, 0, 0, false, "the disk is full"), 0, 0, List.of(),
         List.of(), List.of());

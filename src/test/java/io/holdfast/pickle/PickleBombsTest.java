@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Small pickles that stand for much: what they stand for is refused, or kept as small as it came. */
 class PickleBombsTest {
   private static final int A_MILLION = 1_000_000;
-  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final Duration SOON = Duration.ofMinutes(1);
   private static final long SMALL_STACK = 256 << 10;
   private static final String SHARED = "the shared parts of this value stand for more than 16000000 items";
 

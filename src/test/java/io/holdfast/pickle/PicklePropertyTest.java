@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.value.BigIntValue;
@@ -59,6 +60,7 @@ class PicklePropertyTest {
     }
   }
 
+  @LongTest
   @Test
   void everyPythonReadsTheSame() throws Exception {
     List<PythonScript.Interpreter> pythons = List.copyOf(PythonScript.all());

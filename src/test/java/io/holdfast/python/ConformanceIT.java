@@ -3,6 +3,7 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the server run code have a worker. A quick run uses the oldest and the newest Python, and start method fork. A full
  * run uses all of them, and spawn with those two.
  */
+@LongTest
 class ConformanceIT {
   private static final String RUNNER = Path.of("src/test/python/conformance/run.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 400;

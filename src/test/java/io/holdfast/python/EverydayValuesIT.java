@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock programs use iterators, numpy's numbers, pandas' series and proxies of proxies as with CPython's server. */
+@LongTest
 class EverydayValuesIT {
   private static final String SCRIPT = Path.of("src/test/python/everyday_values.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 120;
@@ -34,7 +35,6 @@ class EverydayValuesIT {
   }
 
   @Test
-  @LongTest
   void valuesOfPandasAndNumpyAreUsedAsInPython() throws Exception {
     PythonPackage pandas = PythonPackage.install("pandas");
     assertRight(pandas.python().program().toString(), Map.of("PICKLES_PACKAGES", pandas.folder().toString()),
@@ -42,7 +42,6 @@ class EverydayValuesIT {
   }
 
   @Test
-  @LongTest
   void proxiesOfThePackageMultiprocessAreThoseOfItsObjects() throws Exception {
     PythonPackage multiprocess = PythonPackage.install("multiprocess");
     assertRight(multiprocess.python().program().toString(),

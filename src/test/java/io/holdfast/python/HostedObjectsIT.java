@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.wire.AuthProof;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of every kind meet the same object, which lives in a Python worker. */
-@SuppressWarnings("try") // the workers are used by other processes
+@LongTest
 class HostedObjectsIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();
@@ -229,8 +230,8 @@ class HostedObjectsIT {
         assertThat(new HashSet<>(noted)).as("nothing ran twice").hasSameSizeAs(noted);
         outcomes.forEach((client, outcome) -> {
           assertThat(outcome.failedMs() - killedMs).as("%s: %s", client, outcome).isBetween(0L, PROMPT_MS);
-          // a stock client's proxy means the name, which is free soon afterwards
-          String free = client.equals("python") ? "NoSuchObject" : "ObjectGone";
+          // a proxy means the name, which is free soon afterwards; the bridge's client names the object
+          String free = client.equals("bridge") ? "ObjectGone" : "NoSuchObject";
           assertThat(outcome.why()).as(client).containsAnyOf("Unknown", "ObjectGone", free);
           assertThat(outcome.afterwards()).as(client).containsAnyOf("ObjectGone", free);
           assertThat(noted).as("acknowledged to %s", client).contains(client + "-" + outcome.done())

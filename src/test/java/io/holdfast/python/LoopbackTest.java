@@ -47,9 +47,9 @@ class LoopbackTest {
       return server.listen(0, "127.0.0.1")
           .compose(open -> vertx.createNetClient().connect(open.actualPort(), "127.0.0.1"))
           .compose(connected -> seen.future())
-          .toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+          .toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
   }
 

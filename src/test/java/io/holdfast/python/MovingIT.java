@@ -2,6 +2,7 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of "Moving a program over" in docs/python-entrance.md. */
+@LongTest
 class MovingIT {
   private static final Path EXAMPLE = Path.of("examples/python-manager/moving").toAbsolutePath();
   private static final Path PROXYTYPES = Path.of("src/test/python/proxytypes.py").toAbsolutePath();

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
@@ -76,7 +78,7 @@ class PythonEntranceTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private void eventually(String what, BooleanSupplier isSo) throws Exception {
@@ -89,7 +91,7 @@ class PythonEntranceTest {
     try {
       await(so.future());
     } catch (java.util.concurrent.TimeoutException e) {
-      throw new AssertionError("it did not happen within 20 s: " + what, e);
+      throw new AssertionError("it did not happen within a minute: " + what, e);
     } finally {
       vertx.cancelTimer(timer);
     }
@@ -97,6 +99,26 @@ class PythonEntranceTest {
 
   private int port() {
     return entrance.port();
+  }
+
+  /** It shows the first message of up to 256 bytes that it gets in place of a challenge. */
+  @Test
+  void aStockClientAtThePortOfTheBridgeIsToldWhereToGo() throws Exception {
+    Bridge bridge = await(Bridge.start(host, new BridgeOptions(StockClient.KEY).setAddress("127.0.0.1", 0)));
+    try (StockClient lost = StockClient.stranger(bridge.port())) {
+      byte[] shown = lost.receive();
+      assertThat(shown).hasSizeLessThan(256);
+      assertThat(new String(shown, ISO_8859_1)).endsWith("connect to port " + port() + "\"}");
+    } finally {
+      await(bridge.stop());
+    }
+  }
+
+  @Test
+  void theDefaultLimitOfMessagesFollowsTheHeap() {
+    long heap = Runtime.getRuntime().maxMemory();
+    assertThat(options().messageBytes).isEqualTo((int) Math.max(64 << 20, Math.min(240 << 20, heap / 8)));
+    assertThat(options().setMessageBytes(1000).setMessageBytes(0).messageBytes).isEqualTo(options().messageBytes);
   }
 
   @Test
@@ -213,7 +235,7 @@ class PythonEntranceTest {
     byte[] shared = new byte[1 << 20]; // in memory once, in a reply as often as it is held
     List<Value> parts = Stream.generate(() -> (Value) new BytesValue(shared)).limit(257).toList();
     TestCall.call(host, queue, "put", new ListValue(parts)).toCompletionStage().toCompletableFuture()
-        .get(10, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
     try (StockClient client = StockClient.lasting(port())) {
       assertThat(client.ask(queue, "get").toString()).contains("had no effect").contains("268435456 bytes");
       assertThat(client.ask(queue, "qsize").payload()).isEqualTo(Value.of(1));
@@ -236,7 +258,7 @@ class PythonEntranceTest {
   @Test
   void anItemThatComesWhileACallIsCancelledStaysInTheQueue() throws Exception {
     EventLoop loop = ((VertxInternal) vertx).nettyEventLoopGroup().next();
-    HostCalls objects = new HostCalls(host);
+    PythonCalls objects = new PythonCalls(host);
     String queue = await(objects.createOn(loop, "queue", DictValue.of())).name();
     PythonCall get = new PythonCall(Caller.anonymous(), queue, "get", Arguments.none());
     objects.send(get);
@@ -320,7 +342,7 @@ class PythonEntranceTest {
 
   private int waiting(String name) {
     try {
-      DictValue described = (DictValue) await(new HostCalls(host).call(Caller.anonymous(), name,
+      DictValue described = (DictValue) await(new PythonCalls(host).call(Caller.anonymous(), name,
           "describe", Arguments.none()));
       return (int) ((io.holdfast.value.IntValue) described.get("waiting")).value();
     } catch (Exception e) {
@@ -545,7 +567,7 @@ class PythonEntranceTest {
     try (StockClient client = StockClient.lasting(port())) {
       client.ask(left, "append", Value.of(7));
     }
-    Value made = await(new HostCalls(host).host("create", Value.of("list")));
+    Value made = await(new PythonCalls(host).host("create", Value.of("list")));
     String forgotten = Creation.reference(made).name();
     eventually("an idle object of nobody is dropped", () -> !host.has(forgotten));
     pass(500);

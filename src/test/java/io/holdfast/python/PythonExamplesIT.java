@@ -65,16 +65,19 @@ class PythonExamplesIT {
     assertDoesWhatItsReadmeSays("first-steps", 1, "{'number': 7} {'ann': 41, 'bob': 39}");
   }
 
+  @LongTest
   @Test
   void theRemoteQueueOfPythonsDocumentation() throws Exception {
     assertDoesWhatItsReadmeSays("remote-queue", 2, "hello");
   }
 
+  @LongTest
   @Test
   void theFactorizersWorkersAndItsSubmitterMeetAtTheHost() throws Exception {
     assertDoesWhatItsReadmeSays("factorizer", 2, "200 numbers, 200 right");
   }
 
+  @LongTest
   @Test
   void workersLeaseTheirJobs() throws Exception {
     assertDoesWhatItsReadmeSays("leases", 3, "200 numbers, 200 right, 5 of 5 jobs at the first attempt");
@@ -86,6 +89,7 @@ class PythonExamplesIT {
     assertDoesWhatItsReadmeSays("semaphore", 1, "6 have worked, never more than 2 at a time");
   }
 
+  @LongTest
   @Test
   void objectsOfAClassOfTheClientsAreKeptAndGivenBack() throws Exception {
     assertDoesWhatItsReadmeSays("employees", 3, "Bob earns 1100.0");

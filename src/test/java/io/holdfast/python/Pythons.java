@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The interpreters of this machine: {@code python3}, and those that pyenv has installed. */
 final class Pythons {
   private static final int OLDEST = 8;
-  private static final long VERSION_S = 20;
+  private static final long VERSION_S = 60;
 
   /**
    * An interpreter.

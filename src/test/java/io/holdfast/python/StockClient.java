@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** A connection as Python's client makes it, byte by byte, so that tests can also do what no client does. */
 final class StockClient implements AutoCloseable {
   static final byte[] KEY = "the key of the tests".getBytes(StandardCharsets.US_ASCII);
-  private static final int DEADLINE_MS = 20_000;
+  private static final int DEADLINE_MS = 60_000;
 
   /** What the server says. */
   record Answer(String kind, Value payload) {

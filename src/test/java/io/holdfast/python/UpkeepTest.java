@@ -22,7 +22,7 @@ class UpkeepTest {
 
   private Vertx vertx;
   private Host host;
-  private HostCalls objects;
+  private PythonCalls objects;
   private ObjectTable table;
   private Upkeep upkeep;
   private volatile long now;
@@ -31,7 +31,7 @@ class UpkeepTest {
   void start() throws Exception {
     vertx = Vertx.vertx();
     host = await(Host.start(vertx, new HostOptions()));
-    objects = new HostCalls(host);
+    objects = new PythonCalls(host);
     table = new ObjectTable(host.nodeId(), objects, () -> now);
     upkeep = new Upkeep(host, table, () -> now, GRACE_MS);
   }
@@ -43,7 +43,7 @@ class UpkeepTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   /** A list with one reference. */

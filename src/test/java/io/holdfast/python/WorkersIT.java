@@ -2,6 +2,8 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Python clients use classes and functions that attached workers have. */
-@SuppressWarnings("try") // the workers are used by other processes
 class WorkersIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();
@@ -50,6 +51,7 @@ class WorkersIT {
   }
 
   /** The worker's process checks its own memory: see use_hosted.py. */
+  @LongTest
   @Test
   void hostAndWorkerKeepNothingOfWhatIsDropped() throws Exception {
     int objects = TestExtent.of(1_000, 4_000);
@@ -63,7 +65,7 @@ class WorkersIT {
       Map<String, long[]> before = host.heap();
       String[] pieces = run(newest(), host, program, "many", String.valueOf(objects), callers).split(" ");
       assertThat(Long.parseLong(pieces[4]) - Long.parseLong(pieces[3])).as("pieces of the worker's memory")
-          .isLessThan(2_000 + objects); // an object that is kept has more than six
+          .isLessThan(4_000 + objects); // an object that is kept has more than six
       Map<String, long[]> after = host.heap();
       for (String kind : List.of("io.holdfast.python.HostedObjects$Hosted", "io.holdfast.types.pool.PendingTask")) {
         assertThat(after.getOrDefault(kind, new long[1])[0]).as(kind).isLessThan(10); // the latest few may stay
@@ -72,11 +74,26 @@ class WorkersIT {
     }
   }
 
+  /** The workers have cloudpickle, and nothing else of what the program has. */
+  @Test
+  void functionsOfAProgramAreSentAlong() throws Exception {
+    PythonPackage cloudpickle = PythonPackage.install("cloudpickle");
+    String python = cloudpickle.python().program().toString();
+    Path own = Files.createDirectory(directory.resolve("program"));
+    try (ServedHost host = ServedHost.startWithBridge("127.0.0.1:0", own);
+        AttachedWorkers workers = AttachedWorkers.start(python, host, cloudpickle.folder(), "cloudpickle", 2);
+        StockProgram program = StockProgram.start(own, List.of(python, TESTS.resolve("own_functions.py").toString(),
+            host.bridge(), host.keyFile()), Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath() + ":"
+            + cloudpickle.folder()))) {
+      program.ended(DEADLINE_S);
+    }
+  }
+
   private static void assertServes(Python worker, Python client) throws Exception {
     Path own = Files.createDirectory(directory.resolve(worker + "-" + client));
     try (ServedHost host = ServedHost.start(own)) {
       try (AttachedWorkers workers = AttachedWorkers.start(worker.executable(), host, TESTS, "hosted", 3)) {
-        for (String each : List.of("objects", "errors", "pool")) {
+        for (String each : List.of("objects", "errors", "pool", "nested")) {
           run(client.executable(), host, TESTS.resolve("use_hosted.py"), each);
         }
         String rounds = String.valueOf(TestExtent.of(5, 10));

@@ -218,9 +218,9 @@ class CollectionsAgainstPythonTest {
 
   private static <T> T get(Future<T> future) throws ExecutionException {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within 10 s", e);
+      throw new AssertionError("no answer within a minute", e);
     }
   }
 

@@ -97,6 +97,27 @@ class PoolObjectTest {
     assertThat(kit.callAnonymously("lost", number).result()).isEqualTo(Value.of(true));
   }
 
+  @Test
+  void aWorkerLeavesWhenItsCallsAreAnsweredAndGetsNoMore() {
+    attach("w1", "score");
+    String bob = makeEmployee("w1");
+    KitCall runs = kit.callAnonymously("call", "score");
+    DictValue task = task(take("w1"));
+    KitCall next = kit.callAnonymously("call", "score");
+    KitCall leaving = kit.call("w1", "", "leave", id("w1"));
+    assertThat(leaving.isAnswered()).isFalse();
+    assertThat(kit.callAnonymously("invoke", bob, "raise_salary").failure()).isInstanceOf(ObjectGone.class);
+    assertThat(kit.callAnonymously("make", "Employee").isAnswered()).isFalse(); // another worker may come
+    assertThat(handIn("w1", answer(task, 5)).result()).isEqualTo(Value.list());
+    assertThat(runs.result()).isEqualTo(Value.of(5));
+    assertThat(leaving.result()).isEqualTo(Value.of(true));
+    assertThat(next.isAnswered()).isFalse();
+    attach("w2", "score");
+    assertThat(task(take("w2")).get("attempt")).isEqualTo(Value.of(1));
+    kit.endSession("w1");
+    assertThat(kit.call("w2", "", "leave", id("w1")).failure()).isInstanceOf(ObjectGone.class);
+  }
+
   // ---------------------------------------------------------------- functions
 
   @Test
@@ -126,6 +147,29 @@ class PoolObjectTest {
     assertThat(task.get("code")).isEqualTo(Value.of("code"));
     handIn("w2", answer(task, "done"));
     assertThat(call.result()).isEqualTo(Value.of("done"));
+  }
+
+  @Test
+  void tasksOfPoolsAreSharedOutEvenly() {
+    attach("w1");
+    attach("w2");
+    IntStream.range(0, 5).forEach(n -> kit.callAnonymously("run", "code"));
+    assertThat(((ListValue) kit.call("w1", "", "take", id("w1"), List.of(), 16).result()).items()).hasSize(3);
+    assertThat(((ListValue) kit.call("w2", "", "take", id("w2"), List.of(), 16).result()).items()).hasSize(1);
+  }
+
+  @Test
+  void aCallThatAWorkerGivesBackHasNotBegun() {
+    attach("w1", "score");
+    attach("w2", "score");
+    KitCall only = kit.callAnonymously("call", "score", List.of(), Map.of(), 1);
+    DictValue task = task(take("w1"));
+    KitCall other = take("w2");
+    kit.call("w1", "", "take", id("w1"), List.of(Map.of("id", number(task), "unstarted", true)), 0, 0).result();
+    assertThat(task(other)).isEqualTo(task);
+    kit.endSession("w1");
+    handIn("w2", answer(task, 5));
+    assertThat(only.result()).isEqualTo(Value.of(5));
   }
 
   @Test
@@ -562,5 +606,15 @@ class PoolObjectTest {
       assertThatThrownBy(() -> ObjectKit.of(TYPE, option, 0)).isInstanceOf(BadArguments.class)
           .hasMessageContaining("'" + option + "' is 1 to");
     }
+  }
+
+  @Test
+  void theJournalHasTheWorkersButNeitherTheirIdsNorTheirCalls() {
+    attach("w1", "score");
+    KitCall call = kit.call("ann", "", "call", "score", List.of(1));
+    handIn("w1", answer(task(take("w1")), 2));
+    assertThat(call.result()).isEqualTo(Value.of(2));
+    assertThat(kit.facts()).singleElement().asString().contains("w1", "score").doesNotContain(id("w1"));
+    assertThat(kit.runtime().capture().factNumber()).as("from where other hosts count on").isEqualTo(1);
   }
 }

@@ -162,6 +162,15 @@ class QueueDeadLetterTest {
   }
 
   @Test
+  void anItemThatNobodyCanOpenIsSetAside() {
+    put("a", "b");
+    assertThat(kit.call("s1", "", "set_aside").result()).isEqualTo(Value.of(true));
+    assertThat(call("get")).isEqualTo(Value.of("b"));
+    assertThat(kit.call("s1", "", "set_aside").result()).isEqualTo(Value.of(false));
+    assertThat(call("take_dead_letter")).isEqualTo(letter(1, "a", 1, "released"));
+  }
+
+  @Test
   void oneThatIsRequeuedIsLikeANewItem() {
     put("a");
     kill(1);

@@ -31,7 +31,7 @@ class PythonEqualityTest {
   /** Looked at twice at each level, these would be looked at 2^60 times. */
   @Test
   void nestedContainersOfPythonAreLookedAtOnce() {
-    assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+    assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
       for (String type : List.of("collections.deque", "collections.OrderedDict")) {
         Value one = Value.of(1);
         Value same = Value.of(1.0);

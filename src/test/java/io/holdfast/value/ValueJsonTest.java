@@ -182,7 +182,7 @@ class ValueJsonTest {
         bad("[1}", "no JSON at line 1, column 3: Unexpected close marker '}': expected ']'"),
         bad("{1:2}", "no JSON at line 1, column 2: Unexpected character ('1' (code 49)): "
             + "was expecting double-quote to start field name"),
-        bad("nul", "no JSON at line 1, column 4: unrecognized word"),
+        bad("nul", "no JSON at line 1, column 1: unrecognized word"),
         bad("NaN", "no JSON at line 1, column 4: Non-standard token 'NaN'"),
         bad("01", "no JSON at line 1, column 2: Invalid numeric value: Leading zeroes not allowed"),
         bad("'\n'", "no JSON at line 1, column 2: Illegal unquoted character ((CTRL-CHAR, code 10)): "

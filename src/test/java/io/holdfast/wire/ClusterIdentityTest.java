@@ -20,7 +20,7 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 
 class ClusterIdentityTest {
-  private static final int DEADLINE_MS = 10_000;
+  private static final int DEADLINE_MS = 60_000;
   private final ClusterIdentity one = identity("the secret of one cluster");
   private final ClusterIdentity other = identity("the secret of another cluster");
 

@@ -91,6 +91,10 @@ final class PendingTask {
     return attempts > 0;
   }
 
+  boolean runsOnce() {
+    return tries == 1;
+  }
+
   boolean mayRunAgain() {
     return attempts < tries;
   }
@@ -111,9 +115,14 @@ final class PendingTask {
 
   /** The one who took it could not receive it. @return how often that has happened */
   int refuse() {
+    giveBack();
+    return ++refusals;
+  }
+
+  /** The one who took it has not begun to run it. */
+  void giveBack() {
     lose();
     attempts--;
-    return ++refusals;
   }
 
   // ---------------------------------------------------------------- what its caller is told

@@ -1,12 +1,18 @@
 package io.holdfast.types.pool;
 
 import java.util.List;
+import java.util.Map;
 
-/** What happens in a pool, for those who watch it. A call that made one gets the same answer when it is repeated. */
+/** What happens in a pool. A call that made one gets the same answer when it is repeated. */
 sealed interface PoolFact {
 
-  /** A worker is there. */
-  record WorkerAttached(long worker, String name) implements PoolFact {
+  /** A worker is there. @param digest of its id, which is a secret */
+  record WorkerAttached(long worker, String name, String digest, String session, List<String> functions,
+      Map<String, HostedClass> classes, boolean code) implements PoolFact {
+  }
+
+  /** A worker takes no more calls. */
+  record WorkerLeaving(long worker) implements PoolFact {
   }
 
   /** A worker is gone. */

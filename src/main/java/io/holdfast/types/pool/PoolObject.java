@@ -10,11 +10,13 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.Use;
 import io.holdfast.types.pool.OfferedCode.AttachedWorker;
 import io.holdfast.types.pool.PoolFact.ObjectForgotten;
 import io.holdfast.types.pool.PoolFact.TaskOver;
 import io.holdfast.types.pool.PoolFact.TasksTaken;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
+import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.types.pool.PoolFact.WorkerLost;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -30,14 +32,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A pool. It consists of callers that wait and workers that are attached, and neither can outlive the host. So this is
- * the one type whose facts change nothing: they only say what happened.
+ * A pool. Its state is the workers that are attached, and a cluster keeps that in its log. The calls that are under way
+ * belong to callers that wait, so they end with the host; their facts only say what happened.
  *
  * <p>Each waiting caller has a line of its own, and so have the takers of each worker. Between two turns no call waits
  * that an idle taker could run.
  */
+@ApiStatus.Internal
 public final class PoolObject extends SharedObject<PoolFact> implements SharedPool<Value> {
   private static final int MOST_CALLS = 50_000;
   private static final long MOST_BYTES = 1L << 34;
@@ -60,6 +64,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   private final TaskBoard tasks;
   private final Workforce workers = new Workforce();
   private final Set<String> takers = new HashSet<>(); // sessions that have taken calls
+  private long over; // calls that were answered or given up
   private HandOut latest; // what the last take was given
 
   /** What one take is given, as long as it may be refused. */
@@ -71,6 +76,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     this.patienceMs = inRange("patience_ms", patienceMs, LONGEST_PATIENCE_MS);
     mostBytes = inRange("bytes", bytes, MOST_BYTES);
     mostWorkers = (int) inRange("workers", workers, MOST_WORKERS);
+    tellsUse();
     tasks = new TaskBoard((int) inRange("calls", calls, MOST_CALLS), mostBytes);
   }
 
@@ -125,7 +131,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   @Override
   public Future<MethodResult<Value>> invoke(String object, String method, List<Value> args, Map<String, Value> named) {
     PoolWorker worker = workers.ofObject(object);
-    if (worker == null) {
+    if (worker == null || worker.isLeaving()) {
       throw new ObjectGone("the object '" + shortened(object) + "' is gone, because its worker is; make a new one");
     }
     long id = newToken();
@@ -144,6 +150,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
         throw new Unavailable("the worker of this object has not taken its last " + MOST_CALLS + " news; try again "
             + "later");
       }
+      mayRunElsewhere(); // the worker counts references
       worker.forget(ownId(object));
       commit(new ObjectForgotten(object));
     }
@@ -173,12 +180,16 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
       end(task);
       return reader.apply(task);
     }, () -> giveUp(task));
+    if (task.runsOnce()) {
+      mayRunElsewhere();
+    }
     tasks.add(task);
     workers.wakeFor(task);
     return answer.recover(why -> Future.failedFuture(task.isOver() ? why : task.told((HoldfastException) why)));
   }
 
   private void end(PendingTask task) {
+    over++;
     tasks.remove(task);
     if (task.hasBegun()) {
       commit(new TaskOver(task.id())); // a repeat of the call gets the same answer
@@ -232,9 +243,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     }
     requireShort(functions, classes);
     long number = newToken();
-    workers.add(new PoolWorker(worker, number, name, session, functions, classes, code, openOnLook(), openOnLook(),
-        openOnLook()));
-    commit(new WorkerAttached(number, name));
+    commit(new WorkerAttached(number, name, PoolWorker.digestOf(worker), session, functions, classes, code));
     return Future.succeededFuture(number);
   }
 
@@ -266,7 +275,25 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
         ? worker.listeners().enterOr(wait, () -> worker.hasNews(thread), List::of,
             () -> handOut(worker, thread, session, 0))
         : thread.takers().enterOr(wait, () -> worker.hasNews(thread) || tasks.next(worker, thread) != null, List::of,
-            () -> handOut(worker, thread, session, most));
+            () -> handOut(worker, thread, session, most == 1 ? 1 : shareOf(worker, most)));
+  }
+
+  @Override
+  public Future<Boolean> leave(String id, Wait wait) {
+    PoolWorker worker = workers.find(id);
+    if (worker == null) {
+      throw notAttached();
+    } else if (!worker.isLeaving()) {
+      retire(worker);
+      commit(new WorkerLeaving(worker.number()));
+    }
+    return worker.farewell().enterOr(wait, () -> worker.running() == 0, () -> false, () -> true);
+  }
+
+  /** Of the tasks of pools, which any worker can run: none should be idle because another has taken them all. */
+  private int shareOf(PoolWorker worker, int most) {
+    int waiting = worker.offers(Need.CODE) ? tasks.waitingCode() : 0;
+    return waiting == 0 ? most : Math.min(most, 1 + (waiting - 1) / workers.count(Need.CODE));
   }
 
   private static ObjectGone notAttached() {
@@ -276,7 +303,12 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
 
   private void answered(PoolWorker worker, TaskAnswer<Value> answer) {
     PendingTask task = tasks.find(answer.id(), worker);
-    if (task != null) {
+    if (task != null && answer.unstarted().orElse(false)) {
+      tasks.takeBack(task);
+      task.giveBack();
+      tasks.queue(task);
+      workers.wakeAll();
+    } else if (task != null) {
       task.answer(answer);
     } else if (worker.wasAbandoned(answer.id())) { // otherwise it was answered before, or another worker runs it now
       forgetUnwanted(worker, answer);
@@ -344,16 +376,21 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   }
 
   private void detach(PoolWorker worker) {
-    workers.lose(worker, nowMs());
+    retire(worker);
     worker.leave();
     commit(new WorkerLost(worker.number()));
+    tasks.taken(task -> task.worker() == worker).forEach(this::lose);
+  }
+
+  /** It gets no more calls. */
+  private void retire(PoolWorker worker) {
+    workers.retire(worker, nowMs());
     after(patienceMs, this::giveUpWaiting);
     for (PendingTask task : worker.waiting()) {
       tasks.unqueue(task);
       task.fail(new ObjectGone("the object of this call was lost with its worker " + worker.name()
           + " before the call ran; make a new one"));
     }
-    tasks.taken(task -> task.worker() == worker).forEach(this::lose);
   }
 
   /** No other worker has come for these calls. */
@@ -385,12 +422,28 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
 
   @Override
   protected void apply(PoolFact fact) {
-    // see the comment of the class
+    if (fact instanceof WorkerAttached attached) {
+      workers.add(new PoolWorker(attached, openOnLook(), openOnLook(), openOnLook(), openOnLook()));
+    } else if (fact instanceof WorkerLeaving leaving) {
+      workers.find(leaving.worker()).retire();
+    } else if (fact instanceof WorkerLost lost) {
+      workers.remove(workers.find(lost.worker()));
+    }
+  }
+
+  @Override
+  protected boolean passesCallsOn() {
+    return true;
+  }
+
+  @Override
+  protected boolean changesState(PoolFact fact) {
+    return fact instanceof WorkerAttached || fact instanceof WorkerLeaving || fact instanceof WorkerLost;
   }
 
   @Override
   protected Stream<PoolFact> snapshot() {
-    return workers.all().stream().map(worker -> new WorkerAttached(worker.number(), worker.name()));
+    return workers.all().stream().flatMap(PoolWorker::facts);
   }
 
   @Override
@@ -406,6 +459,16 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     }
     return fact instanceof WorkerAttached attached
         ? () -> workers.remove(workers.ofObject(attached.worker() + ".")) : null;
+  }
+
+  @Override
+  protected boolean isInUse() {
+    return tasks.waiting() > 0;
+  }
+
+  @Override
+  protected Use use() {
+    return new Use.Pool(tasks.waiting(), tasks.taken(), over);
   }
 
   @Override

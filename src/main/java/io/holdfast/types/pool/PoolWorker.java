@@ -3,9 +3,15 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.WaitLine;
+import io.holdfast.types.pool.PoolFact.WorkerAttached;
+import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,72 +25,75 @@ final class PoolWorker {
   private static final int MOST_THREADS = 1_000;
   private static final int LONGEST_NAME = 255;
 
-  private final String id;
-  private final long number;
-  private final String name;
-  private final String session;
-  private final List<String> functions;
-  private final Map<String, HostedClass> classes;
+  private final WorkerAttached attached;
   private final Set<Need> offers = new HashSet<>();
   private final WorkerThread any; // for all that belongs to no thread
   private final Map<String, WorkerThread> threads = new HashMap<>(); // that have objects of their own, by name
   private final WaitLine listeners;
   private final WaitLine mourners;
+  private final WaitLine farewell;
   private final Set<Long> abandoned = new LinkedHashSet<>(); // calls that it runs and nobody waits for
   private int running;
+  private boolean leaving;
   private boolean gone;
 
   /**
    * A worker.
    *
-   * @param id its secret
-   * @param number others know it by this
-   * @param session whose end is the worker's
    * @param takers wait for calls
    * @param listeners wait for news alone
    * @param mourners wait for its end
+   * @param farewell waits for its last answers
    */
-  PoolWorker(String id, long number, String name, String session, List<String> functions,
-      Map<String, HostedClass> classes, boolean code, WaitLine takers, WaitLine listeners,
-      WaitLine mourners) {
-    this.id = id;
-    this.number = number;
-    this.name = name;
-    this.session = session;
-    this.functions = functions;
-    this.classes = classes;
+  PoolWorker(WorkerAttached attached, WaitLine takers, WaitLine listeners, WaitLine mourners, WaitLine farewell) {
+    this.attached = attached;
     any = new WorkerThread(takers);
     this.listeners = listeners;
     this.mourners = mourners;
-    functions.forEach(function -> offers.add(Need.function(function)));
-    classes.keySet().forEach(typeid -> offers.add(Need.typeid(typeid)));
-    if (code) {
+    this.farewell = farewell;
+    functions().forEach(function -> offers.add(Need.function(function)));
+    classes().keySet().forEach(typeid -> offers.add(Need.typeid(typeid)));
+    if (attached.code()) {
       offers.add(Need.CODE);
     }
   }
 
-  String id() {
-    return id;
+  /** What facts have in place of a worker's id: whoever knows the id can take the worker's calls. */
+  static String digestOf(String id) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  /** The facts that give a pool this worker. */
+  Stream<PoolFact> facts() {
+    return leaving ? Stream.of(attached, new WorkerLeaving(number())) : Stream.of(attached);
+  }
+
+  String digest() {
+    return attached.digest();
   }
 
   long number() {
-    return number;
+    return attached.worker();
   }
 
   String name() {
-    return name;
+    return attached.name();
   }
 
   boolean isOf(String ended) {
-    return session.equals(ended);
+    return attached.session().equals(ended);
   }
 
   List<String> functions() {
-    return functions;
+    return attached.functions();
   }
 
   Map<String, HostedClass> classes() {
-    return classes;
+    return attached.classes();
   }
 
   Set<Need> offers() {
@@ -152,9 +161,25 @@ final class PoolWorker {
     return gone;
   }
 
+  WaitLine farewell() {
+    return farewell;
+  }
+
+  /** Whether it gets no more calls. */
+  boolean isLeaving() {
+    return leaving;
+  }
+
+  /** From now on it offers nothing. */
+  void retire() {
+    leaving = true;
+    offers.clear();
+  }
+
   /** Its session has ended. Those who still take calls for it are told, and those who wait for its end. */
   void leave() {
     gone = true;
+    farewell.look();
     mourners.look();
     lookForWork();
   }
@@ -197,5 +222,8 @@ final class PoolWorker {
 
   void running(int more) {
     running += more;
+    if (running == 0) {
+      farewell.look();
+    }
   }
 }

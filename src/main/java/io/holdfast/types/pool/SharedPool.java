@@ -20,7 +20,8 @@ import java.util.Optional;
     + "functions and classes, and then takes calls in a loop. Callers wait for the answer. Options: calls, how many "
     + "calls may be unanswered at the same time; bytes, how many bytes their arguments may take together, roughly; "
     + "workers, how many workers may be attached; patience_ms, how long calls wait for another worker when the last "
-    + "one that offered what they need is gone. A pool lives in memory.")
+    + "one that offered what they need is gone. A pool lives in memory; a cluster keeps which workers are "
+    + "attached.")
 public interface SharedPool<V> {
   /** The name of the pool that a host has from the start. */
   String WORKERS = Names.WORKERS;
@@ -67,6 +68,11 @@ public interface SharedPool<V> {
       + "value. Returns the worker's number.", grows = true)
   Future<Long> attach(String worker, String name, @Default("[]") List<String> functions,
       @Default("{}") Map<String, HostedClass> classes, @Default("false") boolean code);
+
+  @Operation("Lets a worker leave: it gets no more calls, and its objects are gone for everybody. Waits until it has "
+      + "answered the calls that it runs. Returns true then; false if the wait ends first. Fails with ObjectGone if "
+      + "the worker is not attached.")
+  Future<Boolean> leave(String worker, Wait wait);
 
   @Operation("Hands in the answers of earlier calls, and takes up to 'most' new ones. Waits until there is one; "
       + "returns none if the wait ends first. A call that was taken belongs to the session that took it: if that ends, "

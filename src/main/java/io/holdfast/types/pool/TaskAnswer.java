@@ -9,6 +9,13 @@ import java.util.Optional;
  * @param result what the function or method returned; null if there is an error or an object
  * @param error what it raised; null if it did not
  * @param object the object that was made, or that a method returned to be shared; null for a value
+ * @param unstarted true if the worker gives the call back before it has begun: another may take it
  */
-public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object) {
+public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
+    Optional<Boolean> unstarted) {
+
+  /** The answer to a call that has run. */
+  public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object) {
+    this(id, result, error, object, Optional.empty());
+  }
 }

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 
 /** The calls of a pool that are not answered yet: some wait for a worker, the others were taken by one. */
 final class TaskBoard {
+  private static final TreeMap<Long, PendingTask> NONE = new TreeMap<>();
+
   private final int mostCalls;
   private final long mostBytes;
   private final Map<Need, TreeMap<Long, PendingTask>> waiting = new LinkedHashMap<>(); // no map in it is empty
@@ -93,6 +95,11 @@ final class TaskBoard {
   /** Those that wait for a worker that offers this. */
   List<PendingTask> waitingFor(Need need) {
     return waiting.containsKey(need) ? List.copyOf(waiting.get(need).values()) : List.of();
+  }
+
+  /** How many wait for a worker that accepts functions by value. */
+  int waitingCode() {
+    return waiting.getOrDefault(Need.CODE, NONE).size();
   }
 
   /** The oldest call that this thread of the worker can run; null when there is none. */

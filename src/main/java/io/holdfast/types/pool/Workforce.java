@@ -12,26 +12,27 @@ import java.util.TreeSet;
 final class Workforce {
   private static final int MOST_MISSING = 10_000;
 
-  private final Map<String, PoolWorker> byId = new LinkedHashMap<>(); // the longest without a new call first
+  private final Map<String, PoolWorker> byDigest = new LinkedHashMap<>(); // the longest without a new call first
   private final Map<String, PoolWorker> byNumber = new HashMap<>();
   /** What nobody offers any more, and since when, the longest first: a worker that ended may soon be replaced. */
   private final Map<Need, Long> missing = new LinkedHashMap<>();
 
   void add(PoolWorker worker) {
     missing.keySet().removeAll(worker.offers());
-    byId.put(worker.id(), worker);
+    byDigest.put(worker.digest(), worker);
     byNumber.put(String.valueOf(worker.number()), worker);
   }
 
   void remove(PoolWorker worker) {
-    byId.remove(worker.id());
+    byDigest.remove(worker.digest());
     byNumber.remove(String.valueOf(worker.number()));
   }
 
-  /** It has ended; calls for what it offered wait for another worker. */
-  void lose(PoolWorker worker, long nowMs) {
-    remove(worker);
-    for (Need need : worker.offers()) {
+  /** It offers nothing any more; calls for what it offered wait for another worker. */
+  void retire(PoolWorker worker, long nowMs) {
+    List<Need> offered = List.copyOf(worker.offers());
+    worker.retire();
+    for (Need need : offered) {
       if (missing.size() < MOST_MISSING && !offers(need)) {
         missing.put(need, nowMs);
       }
@@ -52,17 +53,17 @@ final class Workforce {
   }
 
   int size() {
-    return byId.size();
+    return byDigest.size();
   }
 
   /** In the order in which they get calls. */
   List<PoolWorker> all() {
-    return new ArrayList<>(byId.values());
+    return new ArrayList<>(byDigest.values());
   }
 
   /** Null when there is none. */
   PoolWorker find(String id) {
-    return byId.get(id);
+    return byDigest.get(PoolWorker.digestOf(id));
   }
 
   /** Null when it is gone. @param number as others know it */
@@ -77,7 +78,7 @@ final class Workforce {
   }
 
   boolean offers(Need need) {
-    for (PoolWorker worker : byId.values()) {
+    for (PoolWorker worker : byDigest.values()) {
       if (worker.offers(need)) {
         return true;
       }
@@ -85,10 +86,15 @@ final class Workforce {
     return false;
   }
 
+  /** How many offer it. */
+  int count(Need need) {
+    return (int) byDigest.values().stream().filter(worker -> worker.offers(need)).count();
+  }
+
   /** The names of all functions that they offer, sorted. */
   Set<String> functions() {
     Set<String> functions = new TreeSet<>();
-    byId.values().forEach(worker -> functions.addAll(worker.functions()));
+    byDigest.values().forEach(worker -> functions.addAll(worker.functions()));
     return functions;
   }
 
@@ -98,10 +104,10 @@ final class Workforce {
       task.thread().takers().look();
       return;
     }
-    for (PoolWorker worker : byId.values()) {
+    for (PoolWorker worker : byDigest.values()) {
       if (!worker.takers().isEmpty() && worker.offers(task.need())) {
-        byId.remove(worker.id());
-        byId.put(worker.id(), worker);
+        byDigest.remove(worker.digest());
+        byDigest.put(worker.digest(), worker);
         worker.lookForWork();
         return;
       }
@@ -110,6 +116,6 @@ final class Workforce {
 
   /** Several calls may have come at once. */
   void wakeAll() {
-    byId.values().forEach(PoolWorker::lookForWork);
+    byDigest.values().forEach(PoolWorker::lookForWork);
   }
 }

@@ -53,6 +53,9 @@ function Waiting({ who }) {
 }
 
 function holder({ holders, held }) {
+  if (holders[0]?.kind === 'job') {
+    return html`<${Name} text=${holders[0].name} /> in ${roughly(holders[0].lease_left_ms)}`;
+  }
   switch (held) {
     case 0: return 'not held';
     case 1: return html`<${Name} text=${calledOr(holders[0].name, holders[0].client)} />`;

@@ -14,6 +14,7 @@ import { ObjectPanel } from './object.js';
 import { html, render, useEffect, useRef, useState } from './preact.js';
 import { signInByLink } from './proof.js';
 import { Queues } from './queues.js';
+import { Quotas } from './quotas.js';
 import { SignIn } from './sign-in.js';
 import { Stuck } from './stuck.js';
 
@@ -21,14 +22,23 @@ const REMEMBERED = 60; // seconds of rates
 const NOTICE_MS = 8000;
 const RETRY_MS = 1000;
 
-function Top({ overview, user, text }) {
+/** When the host does not answer, it is the one that is lost. What it said about the others is old. */
+function health({ id, ready }, { node }, trouble) {
+  if (trouble) {
+    return id === node ? 'stuck' : 'unknown';
+  }
+  return ready ? 'calm' : 'stuck';
+}
+
+function Top({ overview, trouble, user, text }) {
   return html`
     <header class="top">
       <a class="logo" href="#"><img src="icon.svg" alt="" /> Holdfast</a>
       <ul class="nodes" aria-label="Hosts">
-        ${overview.nodes.map(({ id, address, ready }) => html`
-          <li key=${id} class=${ready ? 'calm' : 'stuck'}><i></i><${Name} text=${address || location.host} />
-            ${!ready && ' is not ready'}</li>`)}
+        ${overview.nodes.map(node => html`
+          <li key=${node.id} class=${health(node, overview, trouble)}><i></i>
+            <${Name} text=${node.address || location.host} />
+            ${!trouble && !node.ready && ' is not ready'}</li>`)}
       </ul>
       <input type="search" placeholder="Find an object or a client" aria-label="Find an object or a client"
         value=${text} onInput=${({ target: { value } }) => lookFor(value ? 'find' : 'overview', value)} />
@@ -44,6 +54,7 @@ function Everything({ overview, names, me }) {
         <${Stuck} overview=${overview} names=${names} me=${me} />
         <${Held} overview=${overview} />
         <${Clients} overview=${overview} />
+        <${Quotas} overview=${overview} />
       </div>
       <div>
         <${Queues} overview=${overview} />
@@ -94,7 +105,7 @@ function Page({ me, onSignedOut }) {
   };
   return html`
     <${Ask.Provider} value=${setAsked}>
-      <${Top} overview=${overview} user=${me.user} text=${text} />
+      <${Top} overview=${overview} trouble=${trouble} user=${me.user} text=${text} />
       ${alarm}
       <main class=${trouble ? 'old' : null}>
         <${Headline} overview=${overview} names=${names} past=${past} />

@@ -4,6 +4,9 @@ import { Name, calledOr, clientAddress } from './names.js';
 import { duration, number } from './words.js';
 
 function Client({ client, name }) {
+  if (!client && name) {
+    return html`<${Name} text=${name} />`; // such as a job of a schedule
+  }
   return html`<a href=${clientAddress(client)}><${Name} text=${calledOr(name, client)} /></a>`;
 }
 
@@ -12,7 +15,8 @@ function details({ holder, kind, shares, lease_left_ms: lease, token, silent_ms:
     address && `from ${address}`,
     holder,
     silent !== null && `last call ${duration(silent)} ago`,
-    lease === null ? 'no lease' : `lease for another ${duration(lease)}`,
+    kind === 'job' ? `runs in ${duration(lease)}`
+      : lease === null ? 'no lease' : `lease for another ${duration(lease)}`,
     kind === 'read' || kind === 'write' ? `to ${kind}` : null,
     shares > 1 && `${number(shares)} permits`,
     token && `token ${token}`,

@@ -10,9 +10,16 @@ export function Depth({ queue: { depths, items }, height }) {
   return html`<${Trend} values=${[...depths, items]} slots=${SAMPLES + 1} height=${height} />`;
 }
 
+/** Whether there is nothing to say about the queue but its dead letters. */
+const hasOnlyDead = ({ items, dead }) => dead > 0 && !items;
+
 /** The most important thing about a queue, in a few words. */
-function inShort({ state, items, leased, dead, max, takers, putters, in_per_min, out_per_min }) {
+function inShort(queue) {
+  const { state, items, leased, dead, max, takers, putters, in_per_min, out_per_min } = queue;
   const flow = `${figure(in_per_min)}/min in, ${out_per_min ? `${figure(out_per_min)}/min` : 'none'} out`;
+  if (hasOnlyDead(queue) && !putters) {
+    return dead === 1 ? 'dead letter' : 'dead letters';
+  }
   if (state === 'stuck') {
     return flow;
   }
@@ -40,7 +47,7 @@ export function Queues({ overview }) {
             href=${objectAddress(queue.name)}>
           <span class="what"><${ObjectName} name=${queue.name} /><span class="note">${inShort(queue)}</span></span>
           <${Depth} queue=${queue} />
-          <span class="depth">${number(queue.items)}</span>
+          <span class="depth">${number(hasOnlyDead(queue) ? queue.dead : queue.items)}</span>
         </a>`)}
       ${!overview.queues.length && html`<p class="none soft">There are no queues.</p>`}
     </section>`;

@@ -1,0 +1,133 @@
+// A proxy that was asked for by name means the name; a reference means one object.
+import assert from 'node:assert/strict';
+import { afterEach, beforeEach, test } from 'node:test';
+import { connect, errors } from '../index.js';
+import { KEY, ScriptedHost } from './scripted-host.mjs';
+
+let host;
+let holdfast;
+let objects; // by name: {type, incarnation, value}
+let incarnations;
+let behind; // what to do before a call is answered, once
+
+function operate(frame) {
+  const { op, args, incarnation } = frame.body;
+  if (frame.address === 'holdfast.objects') {
+    const [type, name] = op === 'find' ? [undefined, ...args] : args;
+    if (!objects[name] && op === 'find') throw new errors.NoSuchObject(`no object is called '${name}'`);
+    const object = objects[name] ??= { type, incarnation: ++incarnations, value: 0 };
+    if (type && object.type !== type) throw new errors.WrongType(`'${name}' is a ${object.type}, not a ${type}`);
+    return { name, type: object.type, incarnation: object.incarnation };
+  }
+  const name = frame.address.replace('holdfast.object.', '');
+  const object = objects[name];
+  if (!object) throw new errors.ObjectGone(`the object '${name}' is gone; ask for the name again to get a new one`);
+  if (object.incarnation !== incarnation) {
+    throw new errors.ObjectGone(`this reference means an earlier object '${name}', which was dropped. Get a new one`);
+  }
+  if (op === 'facts') {
+    return args[0] === 0 ? { facts: [], next: 1, gap: { number: 0, state: [] }, incarnation }
+      : { facts: [{ number: args[0], fact: 'became', parts: {} }], next: args[0] + 1, gap: null, incarnation };
+  }
+  return ++object.value;
+}
+
+beforeEach(async () => {
+  objects = {};
+  incarnations = 0;
+  behind = undefined;
+  host = await ScriptedHost.start((frame, connection) => {
+    if (!frame.body?.op) return;
+    const first = behind;
+    behind = undefined;
+    if (first?.(frame, connection)) return;
+    try {
+      connection.answer(frame, { result: operate(frame) });
+    } catch (error) {
+      connection.refuse(frame, error.code, error.message);
+    }
+  });
+  holdfast = await connect(host.address, { key: KEY });
+});
+
+afterEach(async () => {
+  await holdfast.close();
+  await host.stop();
+});
+
+test('a named object that is gone is made again, and calls keep their order', async () => {
+  const hits = holdfast.counter('hits');
+  assert.equal(await hits.add(), 1);
+  delete objects.hits;
+  assert.deepEqual(await Promise.all([hits.add(), hits.add(), hits.add()]), [1, 2, 3]);
+});
+
+test('an object that was found goes on at the next one, if that has its type', async () => {
+  objects.bob = { type: 'Employee', incarnation: 101, value: 0 };
+  const bob = await holdfast.find('bob');
+  assert.equal(await bob.raise(), 1);
+  delete objects.bob;
+  await assert.rejects(bob.raise(), errors.NoSuchObject);
+  objects.bob = { type: 'Employee', incarnation: 102, value: 5 };
+  assert.equal(await bob.raise(), 6);
+  objects.bob = { type: 'counter', incarnation: 103, value: 0 };
+  await assert.rejects(bob.raise(), errors.WrongType);
+});
+
+test('a next object of another type is refused as by a first call', async () => {
+  const hits = holdfast.counter('hits');
+  await hits.add();
+  objects.hits = { type: 'queue', incarnation: 50, value: 0 };
+  await assert.rejects(hits.get(), errors.WrongType);
+  assert.equal(objects.hits.value, 0);
+});
+
+test('references, pinned proxies and objects without a name mean one object', async () => {
+  const hits = holdfast.counter('hits');
+  const pinned = hits.with({ pinned: true });
+  assert.equal(await pinned.add(), 1);
+  const same = holdfast.at(await hits.reference());
+  delete objects.hits;
+  assert.equal(await hits.add(), 1);
+  await assert.rejects(pinned.add(), errors.ObjectGone);
+  await assert.rejects(same.add(), errors.ObjectGone);
+  assert.equal(objects.hits.value, 1);
+});
+
+test('a repeated call never runs on the next object', async () => {
+  const hits = holdfast.counter('hits');
+  await hits.add();
+  behind = (_, connection) => {
+    delete objects.hits;
+    connection.socket.destroy();
+    return true;
+  };
+  await assert.rejects(hits.add(), errors.Unknown);
+  assert.equal(objects.hits, undefined);
+  assert.equal(await hits.add(), 1);
+});
+
+test('a call that waited in the object ends with it', async () => {
+  const jobs = holdfast.queue('jobs');
+  await jobs.size();
+  behind = (frame, connection) => {
+    connection.refuse(frame, 'ObjectGone', "the object 'jobs' was dropped; ask for the name again to get a new one");
+    delete objects.jobs;
+    return true;
+  };
+  await assert.rejects(jobs.get(), errors.ObjectGone);
+  assert.equal(await jobs.get(), 1);
+});
+
+test('a watch says that it goes on at the next object', async () => {
+  const hits = holdfast.counter('hits');
+  const changes = [];
+  for await (const change of hits.watch()) {
+    if (changes.push(change) === 2) delete objects.hits;
+    if (changes.length === 4) break;
+  }
+  assert.deepEqual(changes, [
+    { number: 0, state: [] }, { number: 1, fact: 'became', parts: {} },
+    { number: 0, state: [], incarnation: 2 }, { number: 1, fact: 'became', parts: {} },
+  ]);
+});

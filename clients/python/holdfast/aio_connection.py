@@ -1,0 +1,458 @@
+"""One connection for all tasks of an event loop."""
+import asyncio
+import random
+import time
+from collections import deque
+from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
+
+from .aio_proxies import classes
+from .aio_proxy import pinned
+from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
+from .outages import tell
+from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
+                       prefix_of, undo_of)
+from .sync import CONNECT_S, LASTS_S, LONGEST_PAUSE_S
+from .streams import QUIET_S, readable
+from .values import Opener, Reference
+
+
+class _Stream(asyncio.Protocol):
+    """One TCP connection."""
+
+    def __init__(self, connection: "Connection") -> None:
+        self.connection, self.frames = connection, Frames()
+        self.answers: Optional["asyncio.Queue[Any]"] = asyncio.Queue()  # of the handshake, and what went wrong with it
+        self.transport: Any = None
+
+    def connection_made(self, transport: Any) -> None:
+        self.transport = transport
+
+    def data_received(self, data: bytes) -> None:
+        try:
+            if self.answers is None:
+                self.connection.received(self.frames.feed(data))
+            else:
+                for frame in self.frames.feed(data):
+                    self.answers.put_nowait(frame)
+        except (ValueError, KeyError, TypeError, HoldfastError) as error:
+            self.connection.trouble = str(error)
+            if self.answers is not None:
+                self.answers.put_nowait(error)
+            self.transport.abort()
+
+    def pause_writing(self) -> None:
+        self.connection.writable = False
+
+    def resume_writing(self) -> None:
+        self.connection.writable = True
+        self.connection.go_on()
+
+    def connection_lost(self, error: Optional[Exception]) -> None:
+        if self.answers is not None:
+            self.answers.put_nowait({})
+        self.connection.broken(self)
+
+
+class _Keeper:
+    """Stands for the background thread of holdfast.keeper: here, the loop does its work."""
+
+    def __init__(self) -> None:
+        self.on_tick: List[Callable[[], None]] = []
+
+    def count(self, holds: int = 0) -> None:
+        pass
+
+
+class Connection:
+    """Calls a host, for all tasks of one event loop."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.session = Session(settings, Opener(self._proxy, settings.instances))
+        self.closed = False
+        self.stream: Optional[_Stream] = None
+        self.out: List[bytes] = []
+        self.writable = True
+        self.probing = False  # whether calls are held back until the host has answered a ping
+        self.backlog: Deque[Call] = deque()  # calls that the host has no room for yet
+        self.loop: Any = None
+        self.dropped: Deque[str] = deque()
+        self.keeper = _Keeper()
+        self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
+        self.away_since: Optional[float] = time.monotonic()
+        self.heard = 0.0
+        self.trouble = ""
+        self.lasted = False  # whether the program's log has the outage
+        self.turn = self.attempts = 0
+        self.tick = settings.tick
+        self.connecting: Optional["asyncio.Task[None]"] = None
+
+    def _proxy(self, at: Reference) -> Any:
+        return pinned(classes.get(at.type, classes[""])(self, at))
+
+    def at(self, addresses: Tuple[Address, ...], key: bytes) -> None:
+        """Says where the host is, if that was not known before."""
+        self.settings = self.session.settings = self.settings._replace(addresses=addresses, key=key)
+
+    async def open(self) -> None:
+        """Connects for the first time. @raises HoldfastError: when no address answers, or the key is wrong"""
+        if self.loop is not None:
+            raise RuntimeError("this manager is connected already; call shutdown() first, or make another Manager")
+        self.loop, self.away_since = asyncio.get_running_loop(), time.monotonic()
+        for address in self.settings.addresses:
+            if self.stream is None:
+                await self._connect(address)
+        if self.stream is None:
+            raise Unavailable("no Holdfast host answers at %s: %s" % (self.settings, self.trouble))
+        self._tick()
+
+    # ---------------------------------------------------------------- calls
+
+    async def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None, life: int = 0) -> Any:
+        """Calls an operation and waits for its result."""
+        call = Call(prefix, op, rest, timeout, life)
+        self.post(call)
+        return await self.outcome(call)
+
+    async def outcome(self, call: Call) -> Any:
+        """Waits for the result of a call that was posted."""
+        try:
+            await call.wake
+        except asyncio.CancelledError:
+            self._abandon(call)
+            raise
+        return self.received_by_program(call)
+
+    def received_by_program(self, call: Call) -> Any:
+        """The result of a call that was answered, or its error."""
+        session = self.session
+        if call.error is not None:
+            session.settle(call)
+            error, call.error = call.error, None
+            try:
+                raise error
+            finally:
+                del error  # whose traceback has this frame: it should end when it was handled
+        try:
+            value = session.value(call.body)
+        except BaseException:  # it cannot be opened here
+            self._undo(call)
+            raise
+        if "confirm" in call.body or call.op in TAKING:
+            confirmation = session.confirmation(call)
+            if confirmation and self.stream is not None:
+                self._write(confirmation)
+                self._flush()  # now, because the program may keep the loop busy
+        return value
+
+    def post(self, call: Call) -> None:
+        """Sends a call in its turn."""
+        if self.loop is not asyncio.get_running_loop():
+            raise RuntimeError(
+                "this manager is not connected: use 'async with', or await connect()" if self.loop is None else
+                "this manager belongs to another event loop, the one in which it was connected; make a Manager in each "
+                "loop, or run the whole program with one asyncio.run()")
+        call.wake = self.loop.create_future()
+        if self.dropped:
+            self._drop()
+        if self.backlog or not self.writable or len(self.session.pending) >= self.session.most_calls - 8:
+            self.backlog.append(call)
+        else:
+            self._start(call)
+
+    def go_on(self) -> None:
+        """Sends the calls that the host has room for now."""
+        while self.backlog and self.writable and len(self.session.pending) < self.session.most_calls - 8:
+            call = self.backlog.popleft()
+            if not call.done:
+                try:
+                    self._start(call)
+                except HoldfastError as error:
+                    call.error = error
+                    self._answered(call)
+
+    def _start(self, call: Call) -> None:
+        if self.closed:
+            raise Unavailable("this manager is closed")
+        frame = self.session.add(call)
+        quiet = call.created - self.heard > QUIET_S
+        if self.stream is not None and (not quiet and not self.probing or self._answers(self.stream, call.created)):
+            call.sent = call.created
+            self._write(frame)
+
+    def _answers(self, stream: _Stream, now: float) -> bool:
+        """Whether the host still seems to be there. If the program has kept the loop busy, calls wait until it has
+        answered a ping. So they have not been sent if it has gone, and can go to the next host."""
+        quiet = now - self.heard
+        if not self.probing and (quiet > self._silence() or readable(stream.transport.get_extra_info("socket"))):
+            self.probing, self.session.pinged = True, now
+            self._write(PING)
+        return not self.probing
+
+    def _silence(self) -> float:
+        """After so long without a sign of life the connection is given up."""
+        return max(4 * self.tick, self.settings.lease / 2)
+
+    def _write(self, frame: bytes) -> None:
+        """Frames of one turn of the loop go out together."""
+        if not self.out:
+            self.loop.call_soon(self._flush)
+        self.out.append(frame)
+
+    def _flush(self) -> None:
+        out, self.out = self.out, []
+        if self.stream is not None:
+            self.stream.transport.write(b"".join(out))
+
+    def received(self, frames: Iterator[Dict[str, Any]]) -> None:
+        """What came after the handshake."""
+        answered, frame = self.session.answered, None
+        for frame in frames:
+            call = answered(frame)
+            if call is not None:
+                if call.callback is None and call.wake is not None and not call.wake.done():  # nearly always
+                    call.done = True
+                    call.wake.set_result(None)
+                else:
+                    self._answered(call)
+        if frame is None:
+            return  # a part of one is no sign of life
+        if self.backlog:
+            self.go_on()
+        self.heard, self.away_since, self.attempts = time.monotonic(), None, 0
+        if self.probing and not self.session.pinged:
+            self.probing = False
+            for call in self.session.unanswered():
+                if not call.sent:
+                    call.sent = self.heard
+                    self._write(self.session.frame(call))
+        if self.lasted:
+            self.lasted = False
+            tell("%s answers again", self.settings)
+
+    def _answered(self, call: Call) -> None:
+        call.done = True
+        if call.callback is not None:
+            call.callback()
+        elif call.wake is not None and not call.wake.done():
+            call.wake.set_result(None)
+        elif call.abandoned:
+            self._undo(call)
+
+    def _abandon(self, call: Call) -> None:
+        """The task was cancelled."""
+        call.abandoned = call.errand = True
+        if call.done:
+            self._undo(call)
+        elif not call.sent:
+            call.error = Cancelled("%s was cancelled before it was sent" % call)
+            self.session.settle(call)
+            self._answered(call)
+        elif self.stream is not None:
+            self._write(cancel(call))
+
+    def _undo(self, call: Call) -> None:
+        """Has the host take back what a call did. That is repeated until it has happened, or the session has ended."""
+        undone = None if call.error is not None or self.closed else undo_of(call, self.session)
+        if undone is None:
+            self.session.settle(call)
+        else:
+            self._see_through(Call(call.prefix, undone[0], undone[1], None, call.life),
+                              lambda: self.session.settle(call))
+
+    def _see_through(self, call: Call, told: Any = None) -> None:
+        call.errand, call.callback = True, told
+        self._start(call)
+
+    async def release(self, prefix: str, op: str, rest: str, life: int, owned: bool) -> None:
+        """Gives back a lock. If the host does not answer, that goes on when the task does.
+
+        @raises NotOwner: when the program had lost it before"""
+        session, call = self.session, Call(prefix, op, rest, None, life)
+        ident, late = session.id, session.may_have_ended()
+        call.wake = self.loop.create_future()
+        self._see_through(call)
+        await asyncio.wait([call.wake], timeout=self.settings.patience)
+        if call.error is not None:
+            if not owned or session.id == ident:
+                raise call.error
+            if late or not session.ran_out:
+                raise NotOwner("%s: the program had lost it before, with its session" % call)
+
+    def free(self, prefix: str, op: str, rest: str, count: int) -> None:
+        """Releases what a task held that has ended."""
+        def free() -> None:
+            if described.error is None and self.session.value(described.body)["options"].get("owned", True):
+                tell("a task ended while it held '%s', which is free again. Acquire and release a lock in one task; "
+                     "acquire(timeout=…) needs no wait_for()", described.name)
+                for _ in range(count):
+                    self._see_through(Call(prefix, op, rest, None))
+        described = Call(prefix, "describe", '"', None)
+        self._see_through(described, free)
+
+    def start(self, prefix: str, op: str, rest: str, timeout: Optional[float],
+              callback: Callable[[Call], None]) -> None:
+        """Sends a call, and calls back with its answer."""
+        call = Call(prefix, op, rest, timeout)
+        self._see_through(call, lambda: callback(call))
+
+    def drop_soon(self, name: str) -> None:
+        """Drops an object that nobody needs. May be called by the garbage collector."""
+        self.dropped.append(name)
+
+    def _drop(self) -> None:
+        while self.dropped:
+            self._start(Call(prefix_of(self.dropped.popleft()), "drop", '"', None))
+
+    # ---------------------------------------------------------------- connections
+
+    async def _connect(self, address: Address) -> None:
+        """Tries this address. @raises Denied: when the key is wrong"""
+        stream = _Stream(self)
+        had_session = self.session.id is not None
+        try:
+            await asyncio.wait_for(self.loop.create_connection(
+                lambda: stream, address[0], address[1], ssl=self.settings.tls), CONNECT_S)
+            resumed = await asyncio.wait_for(self._introduce(stream), min(HANDSHAKE_S, self.settings.patience + 1))
+        except Denied:
+            self._abort(stream)
+            raise
+        except (OSError, EOFError, ValueError, KeyError, TypeError, HoldfastError, asyncio.TimeoutError) as error:
+            self.trouble = str(error) or type(error).__name__
+            self._abort(stream)
+            return
+        except asyncio.CancelledError:
+            self._abort(stream)
+            raise
+        lost = [] if resumed else self.session.renumbered()
+        self.heard = time.monotonic()
+        self.stream, self.out = stream, []
+        self.writable = True
+        # that it answers counts, not that it has accepted the connection
+        self._write(PING + self.session.unheard_again())
+        for call in self.session.unanswered():
+            self._write(self.session.again(call))
+            call.sent = self.heard
+        for call in lost:
+            self._answered(call)
+        self.go_on()
+        if had_session and not resumed and not self.closed:
+            self.trouble = "the session was lost"
+            tell("%s no longer has the session of this program; what the program held is lost", self.settings)
+            for told in self.on_lost:
+                self.loop.call_soon(told)
+
+    @staticmethod
+    def _abort(stream: _Stream) -> None:
+        if stream.transport is not None:
+            stream.transport.abort()
+
+    async def _introduce(self, stream: _Stream) -> bool:
+        steps = self.session.handshake()
+        answers = stream.answers
+        assert answers is not None
+        try:
+            stream.transport.write(next(steps))
+            while True:
+                answer = await answers.get()
+                if isinstance(answer, Exception):
+                    raise answer
+                if not answer:
+                    raise EOFError("it closed the connection")
+                stream.transport.write(steps.send(answer))
+        except StopIteration as done:
+            stream.answers = None
+            return bool(done.value)
+
+    def broken(self, stream: _Stream) -> None:
+        """The connection has ended."""
+        if self.stream is stream:
+            self.stream, self.probing = None, False
+            if self.away_since is None:
+                self.away_since = time.monotonic()
+            self.writable = True
+            if not self.closed:
+                self.connecting = self.loop.create_task(self._reconnect())
+
+    async def _reconnect(self) -> None:
+        while self.stream is None and not self.closed:
+            if self.attempts >= len(self.settings.addresses):
+                await asyncio.sleep(min(LONGEST_PAUSE_S, self.tick, 0.02 * 2 ** min(self.attempts, 9))
+                                    * random.uniform(0.5, 1))
+            self.attempts += 1
+            self.turn += 1
+            try:
+                await self._connect(self.settings.addresses[self.turn % len(self.settings.addresses)])
+            except Denied as error:
+                words = error.args
+                self._fail(lambda call: Denied(*words))
+
+    def _fail(self, why: Any) -> None:
+        for call in self.session.unanswered():
+            error = why(call)
+            if error is not None:
+                self.session.settle(call)
+                call.error = error
+                self._answered(call)
+
+    def _tick(self) -> None:
+        if self.closed:
+            return
+        now, session = time.monotonic(), self.session
+        if self.away_since is not None and session.begun and not self.lasted and now - self.away_since > LASTS_S:
+            self.lasted = True
+            tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",
+                 self.settings.patience)
+        while self.backlog:
+            first = self.backlog[0]
+            first.error = first.error or session.overdue(first, first.created)
+            if first.error is None:
+                break
+            self.backlog.popleft()
+            if not first.done:
+                self._answered(first)
+        self._fail(lambda call: session.overdue(call, self.away_since))
+        silence = self._silence()
+        if self.stream is not None:
+            if now - max(self.heard, session.pinged) > silence:
+                self.stream.transport.abort()
+            elif session.should_ping(silence):
+                session.pinged = now
+                self._write(PING)
+        for look in self.keeper.on_tick:
+            self.loop.call_soon(look)  # what a program's own function raises must not end this
+        self.loop.call_later(self.tick, self._tick)
+
+    async def close(self) -> None:
+        """Ends the session: the host releases all that it holds. Calls that still wait fail."""
+        if self.closed:
+            return
+        self.closed = True
+        self.session.end()
+        if self.connecting is not None:
+            self.connecting.cancel()
+            await asyncio.wait([self.connecting])
+        self._fail(lambda call: (Unknown if call.sent else Unavailable)("%s: this manager was closed" % call))
+        self.writable = True
+        self.go_on()  # which tells the calls that have not been sent
+        until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
+        while self.session.id is not None and not self.session.dismissed and time.monotonic() < until:
+            await self._leave(until)
+        if self.stream is not None:
+            self._abort(self.stream)
+            await asyncio.sleep(0)  # the loop may end now, and has to close the socket before
+
+    async def _leave(self, until: float) -> None:
+        """Says goodbye, if necessary on a new connection: the host may not have heard it on the last one."""
+        stream = self.stream
+        if stream is None:
+            self.turn += 1
+            try:
+                await self._connect(self.settings.addresses[self.turn % len(self.settings.addresses)])
+            except Denied:
+                self.session.id = None  # it is out of reach
+            await asyncio.sleep(0.01)
+            return
+        self._write(goodbye(self.session.last_floor))
+        while self.stream is stream and not self.session.dismissed and time.monotonic() < until:
+            await asyncio.sleep(0.002)

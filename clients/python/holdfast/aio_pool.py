@@ -1,0 +1,148 @@
+"""A pool for asyncio, whose tasks are run by all workers of a host."""
+import asyncio
+import importlib
+import itertools
+from collections import deque
+from multiprocessing.pool import mapstar, starmapstar  # type: ignore[attr-defined]
+from typing import Any, AsyncIterator, Callable, Deque, Dict, Iterable, List, Optional, Sequence, Set
+
+from .locks import WORKERS
+from .protocol import prefix_of
+from .values import encoded
+
+MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
+
+
+class Pool:
+    """The methods of `multiprocessing.pool.Pool`, as coroutines. For those whose names end with `_async`, start a task
+    with the others."""
+
+    def __init__(self, line: Any, host: Any, processes: Optional[int] = None,
+                 initializer: Optional[Callable[..., Any]] = None, initargs: Iterable[Any] = (),
+                 maxtasksperchild: Optional[int] = None) -> None:
+        """@param host: a private one, whose workers are started with the first task
+        @param processes: how many tasks may run at the same time; None for as many as there are workers"""
+        self._line, self._host, self._processes = line, host, processes
+        worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
+        self._prepared = worker.Preparation(initializer, initargs, maxtasksperchild, host is None).of
+        # while one task runs, the next waits in the host
+        self._room = asyncio.Semaphore(MOST_SENT if processes is None else max(1, 2 * processes))
+        self._started: Optional["asyncio.Future[int]"] = None
+        self._tasks: Set["asyncio.Future[Any]"] = set()
+        self._closed = False
+
+    async def _workers(self) -> int:
+        """How many workers there are. Those of a private host are started first."""
+        if self._started is None:
+            self._started = asyncio.ensure_future(self._start())
+        return await asyncio.shield(self._started)
+
+    async def _start(self) -> int:
+        if self._host is not None:
+            await asyncio.get_running_loop().run_in_executor(None, self._host.work, self._processes)
+        offered = await self._line.call(prefix_of(WORKERS), "offered", '"')
+        return self._processes or sum(worker["code"] for worker in offered["workers"]) or 1
+
+    async def _run(self, function: Callable[..., Any], args: Sequence[Any], named: Dict[str, Any]) -> Any:
+        await self._workers()
+        function, args, named = self._prepared(function, args, named)
+        task = encoded((function, list(args), named))
+        async with self._room:
+            return await self._line.call(prefix_of(WORKERS), "run", '","args":' + task)
+
+    def _begin(self, function: Callable[..., Any], args: Sequence[Any],
+               named: Optional[Dict[str, Any]] = None) -> "asyncio.Future[Any]":
+        if self._closed:
+            raise ValueError("Pool not running")
+        task = asyncio.ensure_future(self._run(function, args, named or {}))
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return task
+
+    async def apply(self, func: Callable[..., Any], args: Iterable[Any] = (),
+                    kwds: Optional[Dict[str, Any]] = None) -> Any:
+        """Runs the function in a worker."""
+        return await self._begin(func, tuple(args), kwds)
+
+    async def map(self, func: Callable[[Any], Any], iterable: Iterable[Any],
+                  chunksize: Optional[int] = None) -> List[Any]:
+        """The results of the function for all items, in their order."""
+        return await self._mapped(mapstar, func, iterable, chunksize)
+
+    async def starmap(self, func: Callable[..., Any], iterable: Iterable[Iterable[Any]],
+                      chunksize: Optional[int] = None) -> List[Any]:
+        """As map; each item has all arguments."""
+        return await self._mapped(starmapstar, func, iterable, chunksize)
+
+    async def _mapped(self, star: Any, func: Callable[..., Any], iterable: Iterable[Any],
+                      chunksize: Optional[int]) -> List[Any]:
+        items = list(iterable)
+        size = chunksize or max(1, -(-len(items) // (4 * await self._workers())))
+        tasks = [self._begin(star, ((func, tuple(items[at:at + size])),)) for at in range(0, len(items), size)]
+        try:
+            return [result for part in await asyncio.gather(*tasks) for result in part]
+        finally:
+            for task in tasks:
+                task.cancel()
+
+    async def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int = 1) -> AsyncIterator[Any]:
+        """The results one after the other, in the order of the items."""
+        async for part in self._parts(func, iterable, chunksize, True):
+            for result in part:
+                yield result
+
+    async def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any],
+                             chunksize: int = 1) -> AsyncIterator[Any]:
+        """The results as they come."""
+        async for part in self._parts(func, iterable, chunksize, False):
+            for result in part:
+                yield result
+
+    async def _parts(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int,
+                     ordered: bool) -> AsyncIterator[List[Any]]:
+        if chunksize < 1:
+            raise ValueError("Chunksize must be 1+, not %d" % chunksize)
+        items, ahead = iter(iterable), 4 * await self._workers()
+        tasks: Deque["asyncio.Future[Any]"] = deque()
+        try:
+            while True:
+                while len(tasks) < ahead:
+                    chunk = tuple(itertools.islice(items, chunksize))
+                    if not chunk:
+                        break
+                    tasks.append(self._begin(mapstar, ((func, chunk),)))
+                if not tasks:
+                    return
+                if not ordered:
+                    done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+                    first = next(iter(done))
+                    tasks.remove(first)
+                else:
+                    first = tasks.popleft()
+                yield await first
+        finally:
+            for task in tasks:
+                task.cancel()
+
+    def close(self) -> None:
+        """Takes no more tasks."""
+        self._closed = True
+
+    def terminate(self) -> None:
+        """Gives up all tasks. The host tells the workers that run them."""
+        self._closed = True
+        for task in list(self._tasks):
+            task.cancel()
+
+    async def join(self) -> None:
+        """Waits until all tasks have ended."""
+        if not self._closed:
+            raise ValueError("Pool is still running")
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    async def __aenter__(self) -> "Pool":
+        return self
+
+    async def __aexit__(self, *error: Any) -> None:
+        self.terminate()
+        await self.join()

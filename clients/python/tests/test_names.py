@@ -1,0 +1,138 @@
+"""A proxy that was asked for by name means the name; one that came as a value means one object."""
+import asyncio
+import os
+import pickle
+import queue
+import random
+import shutil
+import tempfile
+import threading
+import unittest
+
+import holdfast
+from holdfast import aio
+
+from .host import HOST, KEY
+from .test_restarts import Served
+
+
+def fresh(what):
+    return "%s-%d" % (what, random.randrange(1 << 60))
+
+
+class NamesTest(unittest.TestCase):
+    def setUp(self):
+        self.m = holdfast.Manager(HOST, KEY)
+        self.addCleanup(self.m.shutdown)
+
+    def replace(self, name):
+        self.m.find(name).drop()
+        return self.m.named(name).Counter(100)
+
+    def test_a_name_means_its_present_object(self):
+        name = fresh("hits")
+        hits, found = self.m.named(name).Counter(), self.m.find(name)
+        self.replace(name)
+        self.assertEqual((101, 102, 103), (hits.add(), found.add(), pickle.loads(pickle.dumps(hits)).add()))
+
+    def test_a_pinned_proxy_and_a_reference_mean_one_object(self):
+        name = fresh("hits")
+        hits = self.m.named(name).Counter(5)
+        pinned, value = holdfast.pinned(hits), self.m.list([hits])[0]
+        self.assertEqual((5, 5, 5), (pinned.get(), value.get(), pickle.loads(pickle.dumps(value)).get()))
+        self.replace(name)
+        for proxy in (pinned, value, pickle.loads(pickle.dumps(pinned))):
+            self.assertRaises(holdfast.ObjectGone, proxy.get)
+        self.assertEqual(100, holdfast.pinned(self.m.find(name)).get())
+
+    def test_what_somebody_dropped_is_not_made_again(self):
+        jobs = self.m.named(fresh("jobs")).Queue()
+        jobs.drop()
+        self.assertRaises(holdfast.NoSuchObject, jobs.get)
+
+    def test_a_watch_says_that_it_goes_on_at_another_object(self):
+        name = fresh("hits")
+        hits = self.m.named(name).Counter()
+        changes, pinned = holdfast.watch(hits), holdfast.watch(holdfast.pinned(hits))
+        self.assertEqual([holdfast.State] * 2, [type(next(changes)), type(next(pinned))])
+        hits.add()
+        self.assertEqual([1, 1], [next(changes).parts["value"], next(pinned).parts["value"]])
+        self.replace(name)
+        successor = next(changes)
+        self.assertIsInstance(successor, holdfast.Successor)
+        self.assertEqual(100, successor.facts[-1].parts["value"])
+        hits.add()
+        self.assertEqual(101, next(changes).parts["value"])
+        self.assertRaises(holdfast.ObjectGone, next, pinned)
+
+    def test_an_object_without_a_name_that_is_gone(self):
+        numbers = self.m.list()
+        self.m.find(numbers._at.name).drop()
+        with self.assertRaisesRegex(LookupError, "live in the memory of their host"):
+            numbers.append(1)
+
+    def test_asyncio(self):
+        async def use():
+            async with aio.Manager(HOST, KEY) as m:
+                name = fresh("hits")
+                hits = await m.named(name).Counter(5)
+                pinned, value = aio.pinned(hits), (await (await m.list([hits])).copy())[0]
+                changes = aio.watch(hits)
+                self.assertIsInstance(await changes.__anext__(), holdfast.State)
+                self.assertEqual((5, 5), (await pinned.get(), await value.get()))
+                await hits.drop()
+                await (await m.named(name).Counter(100)).add()
+                self.assertEqual(101, await hits.get())
+                self.assertIsInstance(await changes.__anext__(), holdfast.Successor)
+                for proxy in (pinned, value):
+                    with self.assertRaises(holdfast.ObjectGone):
+                        await proxy.get()
+        asyncio.run(use())
+
+
+@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
+class ForgetfulHostTest(unittest.TestCase):
+    """A host that keeps nothing on its disk is started again."""
+
+    def setUp(self):
+        directory = tempfile.mkdtemp()
+        self.addCleanup(shutil.rmtree, directory, True)
+        self.host = Served(directory, "--in-memory")
+        self.addCleanup(lambda: self.host.kill())
+        with open(os.path.join(directory, "authkey"), "rb") as file:
+            self.key = file.read().strip()
+
+    def restart(self):
+        self.host.kill()
+        self.host.start()
+
+    def test_objects_are_made_again(self):
+        """Both clients, because a start of a host takes long."""
+        with holdfast.Manager(self.host.at, self.key) as m:
+            ages, unnamed, news = m.named("ages").dict(ann=41), m.list([1]), queue.SimpleQueue()
+            changes = holdfast.watch(ages)
+            news.put(next(changes))
+            watching = threading.Thread(target=lambda: news.put(next(changes)))
+            watching.start()
+            asyncio.run(self.use_asyncio())
+            ages["bob"] = 39
+            self.assertEqual({"ann": 41, "bob": 39}, ages.copy())
+            with self.assertRaisesRegex(LookupError, "host, which was restarted"):
+                unnamed.append(2)
+            self.assertEqual([holdfast.State, holdfast.Successor], [type(news.get(timeout=30)) for _ in range(2)])
+            watching.join()
+            ages.drop()  # by somebody, not by a restart
+            self.assertRaises(holdfast.NoSuchObject, ages.copy)
+
+    async def use_asyncio(self):
+        async with aio.Manager(self.host.at, self.key) as m:
+            prices, unnamed = await m.named("prices").dict(plum=1), await m.list([1])
+            self.restart()
+            await prices.set("apple", 3)
+            self.assertEqual({"plum": 1, "apple": 3}, await prices.copy())
+            with self.assertRaisesRegex(LookupError, "host, which was restarted"):
+                await unnamed.append(2)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,77 @@
+"""What type checkers say about the examples of the guides, and about people's own annotations."""
+import importlib.util
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from .host import PACKAGES
+
+MYPY = os.environ.get("HOLDFAST_TEST_MYPY", "")  # the folder that it is installed in, if Python does not know it
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+ANNOTATED = '''
+import queue
+import threading
+from typing import List, MutableMapping, MutableSequence, MutableSet
+
+import holdfast
+
+
+def fill(jobs: "queue.Queue[int]", seen: MutableMapping[str, int], done: threading.Event, log: MutableSequence[str],
+         names: MutableSet[str], lock: threading.Lock, permits: threading.Semaphore, ready: threading.Condition,
+         start: threading.Barrier) -> List[str]:
+    with lock, permits, ready:
+        jobs.put(seen["a"])
+        done.set()
+    start.wait()
+    return [*log, *names]
+
+
+m = holdfast.Manager("127.0.0.1:7870", "key")
+fill(m.Queue(), m.dict(), m.Event(), m.list(), m.set(), m.Lock(), m.Semaphore(), m.Condition(), m.Barrier(1))
+with m.named("lock").Lock().lease(60) as held:
+    print(held.token)
+'''
+# What the examples of a guide take for granted.
+GIVEN = {
+    "python-entrance": "import typing\njobs: typing.Any\n",
+    "tracing": "import holdfast, typing\njobs = holdfast.Manager().Queue()\n"
+               "tracer: typing.Any\npropagate: typing.Any\npaint: typing.Any\n",
+    "workers": "from multiprocessing.managers import SyncManager\nimport typing\nkey: bytes\nstaff: typing.Any\n",
+}
+# The types of the standard library do not know the methods that register() adds to one of its managers.
+STOCK = '# mypy: disable-error-code="attr-defined"\n'
+
+
+def programs_of(guide):
+    examples = re.findall(r"^```python\n(.*?)^```", guide.read_text(encoding="utf-8"), re.M | re.S)
+    if examples and guide.stem != "README":  # they continue each other
+        examples = [GIVEN.get(guide.stem, "") + "\n".join(examples)]
+    return [STOCK + each if "import SyncManager" in each else each for each in examples]
+
+
+@unittest.skipUnless(MYPY or importlib.util.find_spec("mypy"), "mypy is not installed")
+class TypesTest(unittest.TestCase):
+    def check(self, *programs):
+        with tempfile.TemporaryDirectory() as directory:
+            files = []
+            for number, program in enumerate(programs):
+                files.append(os.path.join(directory, "program%d.py" % number))
+                with open(files[-1], "w", encoding="utf-8") as file:
+                    file.write(program)
+            said = subprocess.run(
+                [sys.executable, "-m", "mypy", "--strict", "--cache-dir", os.path.join(directory, "cache"), *files],
+                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, universal_newlines=True, cwd=directory,
+                env=dict(os.environ, PYTHONPATH=MYPY, MYPYPATH=PACKAGES))
+        self.assertEqual(0, said.returncode, said.stdout)
+
+    def test_annotations_and_the_examples_of_all_guides(self):
+        guides = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
+        self.check(ANNOTATED, *(program for guide in guides for program in programs_of(guide)))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,61 @@
+package io.holdfast.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Settings of version 0.1 that have another name now, or none. A file that has them works, and gets a hint. */
+final class FormerSettings {
+  private static final Set<String> WITHOUT_EFFECT = Set.of("journal.shards", "journal.snapshotRecords",
+      "journal.waitingBytes", "journal.reserveBytes", "spinMicros", "limits.answersPerSession", "limits.historyFacts",
+      "limits.historyBytes", "limits.stateBytes", "limits.bridge.strangerFrameBytes", "limits.bridge.strangers",
+      "limits.bridge.handshakeMs", "limits.bridge.owedBytes", "limits.bridge.stallMs", "limits.bridge.registrations",
+      "limits.bridge.unanswered", "limits.python.strangers", "limits.python.handshakeMs", "limits.python.stallMs",
+      "access.reloadMs");
+
+  private final Settings settings;
+  private final String file;
+  private final List<String> ignored = new ArrayList<>();
+
+  FormerSettings(Settings settings, String file) {
+    this.settings = settings;
+    this.file = file;
+  }
+
+  /** Takes the value if the key is a former setting with a value as it had. @return whether it is */
+  boolean take(String key, JsonNode value) {
+    if (WITHOUT_EFFECT.contains(key)) {
+      ignored.add(key);
+    } else if (key.equals("http") && value.isTextual()) {
+      renamed(key, Setting.HTTP, value);
+    } else if (key.equals("cluster") && (value.isTextual() || value.isNull())) {
+      if (value.isTextual()) {
+        settings.put(Setting.CLUSTER, value.textValue(), file + ": cluster"); // FormerCluster gives the hint
+      }
+    } else if (key.equals("clusterHost") && value.isTextual()) {
+      settings.formerClusterHost(value.textValue());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void renamed(String key, Setting now, JsonNode value) {
+    String source = file + ": " + key;
+    Object read = now.kind().reading().apply(value, source);
+    if (read == null) {
+      throw UsageException.of(source, value.textValue(), "use " + now.kind().allowed());
+    }
+    settings.put(now, read, source);
+    settings.warn(source + " is called " + now.key() + " now; the old name still works");
+  }
+
+  /** Adds one warning about all settings that have no effect. */
+  void warn() {
+    if (!ignored.isEmpty()) {
+      settings.warn(file + ": remove " + String.join(", ", ignored) + ". " + (ignored.size() == 1 ? "This setting has"
+          : "These settings have") + " no effect any more: the host uses values that suit every load");
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NotOwner;
+import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallSpan;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Origin;
+import io.holdfast.model.TraceContext;
+import io.holdfast.model.Wait;
+import io.holdfast.object.Clock;
+import io.holdfast.types.HoldEnd;
+import io.holdfast.value.BoolValue;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * Makes the calls of one client. A request of the program becomes a numbered call, or several: when its object is gone,
+ * it may go on at the next one of the name, and what must be done is tried until the host has done it. Thread-safe.
+ */
+final class CallMaker {
+  private static final long PERSISTENCE_MS = 250; // between attempts to do what must be done
+
+  private final Vertx vertx;
+  private final CallPath path;
+  private final CallNumbers numbers = new CallNumbers();
+  private final CallWindow window; // null if nothing keeps answers, or if the path has its own
+  private final LostHolds lostHolds;
+
+  CallMaker(Vertx vertx, CallPath path) {
+    this.vertx = vertx;
+    this.path = path;
+    window = path instanceof LocalPath && path.repeats() ? new CallWindow() : null;
+    lostHolds = new LostHolds(path, this::after);
+    path.onDoubt(lostHolds::tellEnded);
+    path.onGoodbye(numbers::firstOpen);
+  }
+
+  /** Whether no call can succeed any more, because the client or its Vert.x instance was closed. */
+  boolean isClosed() {
+    return path.isClosed() || ((VertxInternal) vertx).closeFuture().isClosed();
+  }
+
+  /**
+   * @param converter to what the caller takes, for {@link CallRequest}
+   * @param persists as in {@link CallRequest}
+   * @return a value, or what the converter made of it
+   */
+  Future<Object> call(Reference reference, String operation, Arguments arguments, Caller holder, CallTerms terms,
+      Wait wait, boolean persists, Function<Value, ?> converter) {
+    Promise<Object> promise = promise();
+    CallRequest request = new CallRequest(reference, operation, arguments, !wait.isNone(), persists, holder, terms,
+        deadline(terms, wait), converter, Origin.current(), trace(operation, promise), promise);
+    CallTarget target = reference.target();
+    if (target != null) {
+      send(target, request);
+    } else {
+      reference.await(Reference.LAST, found -> sendTo(found, request));
+    }
+    return promise.future();
+  }
+
+  /** Null unless the calling code runs in a trace. */
+  TraceContext trace(String operation, Promise<?> answer) {
+    return ((VertxInternal) vertx).tracer() == null ? null : CallSpan.ofClient(operation, answer.future());
+  }
+
+  private void sendTo(Future<RefValue> found, CallRequest request) {
+    if (found.succeeded()) {
+      send(Reference.target(found.result()), request);
+    } else {
+      request.fail(HoldfastException.ofCallNotMade(found.cause()));
+    }
+  }
+
+  /** Completes on the caller's context, or, if the caller has none, on the thread that brings the answer. */
+  <T> Promise<T> promise() {
+    ContextInternal context = (ContextInternal) Vertx.currentContext();
+    return context != null && context.owner() == vertx ? context.promise() : Promise.promise();
+  }
+
+  void send(CallTarget target, CallRequest request) {
+    send(target, request, request.deadlineMs());
+  }
+
+  private void send(CallTarget target, CallRequest request, long deadline) {
+    CallTerms terms = request.terms();
+    HoldEnd loss = terms.guardHold() == null ? null : terms.guardHold().loss(terms.guard().token());
+    if (loss != null) {
+      request.fail(new NotOwner(target.name() + "." + request.operation() + " was not sent: the lock '"
+          + terms.guard().lock() + "', which guards it, was lost: " + loss.name().toLowerCase(Locale.ROOT)));
+      return;
+    }
+    if (window == null) {
+      sendNow(target, request, deadline);
+    } else {
+      window.enter(!request.waits(), () -> sendNow(target, request, deadline));
+    }
+  }
+
+  private void sendNow(CallTarget target, CallRequest request, long deadline) {
+    CallTerms terms = request.terms();
+    Caller caller = path.repeats() // its session may be another by now
+        ? numbers.next(path.session(), request.holder().holder()) : request.holder();
+    ClientCall call = new ClientCall(new CallData(target, request.operation(), request.arguments(), caller, deadline,
+        terms.guard(), request.origin(), request.trace()), this, request, path.mayHaveEnded(caller.session()));
+    if (terms.cancel() != null) {
+      terms.cancel().add(call);
+    }
+    lostHolds.tellOverdue();
+    path.call(call);
+  }
+
+  /** Makes a call in the present session that was never sent in its own. */
+  void makeAgain(ClientCall unsent) {
+    if (unsent.caller().repeatable()) {
+      answered(unsent);
+    }
+    if (unsent.request().terms().cancel() != null) {
+      unsent.request().terms().cancel().remove(unsent);
+    }
+    send(unsent.target(), unsent.request());
+  }
+
+  /**
+   * Whether a request goes on although this call of it failed without an effect: at the next object of the name, or
+   * later because it must be done.
+   */
+  boolean goesOn(ClientCall call, HoldfastException failure) {
+    CallRequest request = call.request();
+    Reference at = request.at();
+    if (failure instanceof ObjectGone gone && at != null && at.isByName()
+        && (!request.waits() || Reference.cameLate(gone))) {
+      at.renew(call.target());
+      at.await(call.caller().callId(), found -> {
+        if (found.succeeded() && Reference.target(found.result()).equals(call.target())) {
+          request.fail(gone); // it has ended, and the host still finds it
+        } else {
+          sendTo(found, request);
+        }
+      });
+      return true;
+    }
+    boolean refused = failure instanceof Unavailable || failure instanceof Timeout;
+    if (refused && request.persists() && isSessionOf(call)) {
+      if (failure instanceof Timeout || path.nowMs() >= request.deadlineMs()) {
+        call.outlivesItsDeadline(true);
+      }
+      after(PERSISTENCE_MS, () -> {
+        if (isSessionOf(call)) {
+          send(call.target(), request, Call.NO_DEADLINE);
+        } else {
+          request.fail(failure);
+        }
+      });
+      return true;
+    }
+    return false;
+  }
+
+  private boolean isSessionOf(ClientCall call) {
+    String session = call.caller().session();
+    return !isClosed() && session.equals(path.session()) && !path.mayHaveEnded(session);
+  }
+
+  LostHolds lostHolds() {
+    return lostHolds;
+  }
+
+  CallNumbers numbers() {
+    return numbers;
+  }
+
+  /** A numbered call has its answer: no object has to keep it any longer. */
+  void answered(ClientCall call) {
+    numbers.answered(call.caller().callId());
+    if (window != null && !call.request().waits()) {
+      window.left();
+    }
+  }
+
+  /** Tells the object that the result of a call cannot be used. @return whether it has back what the call removed */
+  Future<Boolean> putBack(ClientCall unused) {
+    Promise<Object> promise = Promise.promise();
+    send(unused.target(), CallRequest.plain("put_back", Arguments.positional(Value.of(unused.caller().callId())),
+        true, unused.caller(), Call.NO_DEADLINE, null, null, promise));
+    return promise.future().map(BoolValue.TRUE::equals);
+  }
+
+  private long deadline(CallTerms terms, Wait wait) {
+    if (terms.timeoutMs() != CallTerms.DEFAULT_TIMEOUT) {
+      return Call.deadlineAfter(path.nowMs(), terms.timeoutMs());
+    }
+    return wait.isForever() ? Call.NO_DEADLINE
+        : Call.deadlineAfter(Call.deadlineAfter(path.nowMs(), SharedObjects.DEFAULT_TIMEOUT_MS), wait.millis());
+  }
+
+  private Clock.Timer after(long delayMs, Runnable action) {
+    long timer = vertx.setTimer(Math.max(1, delayMs), fired -> action.run());
+    return () -> vertx.cancelTimer(timer);
+  }
+
+  /** A call that is not numbered: when it is lost with its connection its maker makes another. */
+  Call newCall(CallTarget target, String operation, Arguments arguments, Promise<Object> promise) {
+    Caller caller = new Caller(path.session(), "", Call.NOT_REPEATED, 0);
+    return new ClientCall(new CallData(target, operation, arguments, caller, Call.NO_DEADLINE, null, null), this,
+        CallRequest.plain(operation, arguments, false, caller, Call.NO_DEADLINE, null, null, promise), true);
+  }
+
+  void send(Call call) {
+    path.call(call);
+  }
+
+  /** Whether a host that cannot be reached now may be reached later. */
+  boolean mayReconnect() {
+    return path.repeats() && !path.isClosed();
+  }
+}

@@ -1,0 +1,54 @@
+package io.holdfast.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the program has received, as far as the host may not know. The host keeps what a call took out of an object
+ * until it is told; when the session ends first, it puts that back.
+ *
+ * <p>A result is given to the program when its receipt is on its way. Receipts that a broken connection may have lost
+ * are sent again on the next. Used on the context of the path only.
+ */
+final class Receipts {
+  private record Receipt(long callId, long sentMs) {
+  }
+
+  private final ArrayDeque<Receipt> unproved = new ArrayDeque<>();
+  private List<Runnable> unsent = new ArrayList<>();
+
+  /** @param give gives the result to the program */
+  void add(long callId, long nowMs, Runnable give) {
+    unproved.add(new Receipt(callId, nowMs));
+    unsent.add(give);
+  }
+
+  /** Everything that was written is on its way, or will be sent again. */
+  void sent() {
+    if (!unsent.isEmpty()) {
+      List<Runnable> now = unsent;
+      unsent = new ArrayList<>();
+      now.forEach(Runnable::run);
+    }
+  }
+
+  /** The host has heard what was sent before that time. */
+  void proved(long sentMs) {
+    while (!unproved.isEmpty() && unproved.peek().sentMs < sentMs) {
+      unproved.poll();
+    }
+  }
+
+  void repeat(BridgeLink link) {
+    if (!unproved.isEmpty()) {
+      unproved.forEach(receipt -> CallFrames.received(link.out(), receipt.callId));
+      link.flushSoon();
+    }
+  }
+
+  /** The session has ended. */
+  void forget() {
+    unproved.clear();
+  }
+}

@@ -1,0 +1,672 @@
+package io.holdfast.journal;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.MissingDependency;
+import io.holdfast.journal.DiskJournal.Surroundings;
+import io.holdfast.wire.ClusterIdentity;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.LeaderElectionManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The journal of a host of a cluster. Several hosts, the voters, keep the same log, and a record is stored when most of
+ * them have it. One of them owns the log; only its host decides and appends. The others follow, and one of them becomes
+ * the owner when it is gone. docs/durability.md describes the guarantees. Thread-safe.
+ *
+ * <p>The files are those of a {@link DiskJournal}. So a host that was alone becomes the first voter with everything
+ * that it has, and the last voter can be alone again.
+ */
+@SuppressWarnings("deprecation") // its former name
+public sealed class ClusterJournal implements Journal permits GroupJournal {
+  private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
+  private static final long LOOK_FOR_ROOM_MS = 200;
+  private static final long LOOK_FOR_OWNER_MS = 20;
+  private static final long LONGEST_REQUEST_MS = 60_000;
+  private static final long LONGEST_MOVE_MS = 3_000;
+  private static final long LONGEST_REQUEST_TO_MOVE_MS = 1_000; // then this host is still the owner, or another is soon
+  /** How long after a failure the disk is tried again. */
+  private static final long TRY_AGAIN_MS = 1_000;
+
+  private final RaftGroupId group = RaftGroupId.valueOf(LogFiles.GROUP);
+  private final JournalOptions options;
+  private final Surroundings surroundings;
+  private final String host;
+  private final VoterTransport transport;
+  private final JournalLock lock;
+  private final LogFiles files;
+  private final LogHead head;
+  private final AtomicLong requests = new AtomicLong();
+  private final ClientId self = ClientId.randomId();
+  private final ScheduledExecutorService patient; // runs what waits for the disk or for other voters
+  private final ExecutorService worker; // opens and closes the log
+  private final ExecutorService forgetter; // forgets the objects of a former owner
+  private final ExecutorService snapshotter;
+  private final DiskRoom room;
+  private final VoteGuard guard = new VoteGuard(RatisSettings.LEAST_ELECTION_MS, System::nanoTime, this::lastOnDisk);
+  private volatile long stored; // the last entry of an owner that this host has seen to be stored
+  private volatile JournalFile file;
+  private volatile Snapshots snapshots; // of the present owner
+  private Replica replica;
+  private volatile VoterLog voterLog; // null until this host votes
+  private volatile Throwable failure; // why the log could not be written; null if it can be
+  private volatile long failedNs; // when that was, or when the disk was tried last
+  private volatile boolean reopening;
+  private volatile String unreadable; // why the log cannot be read; null if it can be
+  private volatile RaftServer server; // null before the start
+  private volatile int port; // 0 until others can connect
+
+  /**
+   * How far a voter is.
+   *
+   * @param index the last entry that it is known to have; -1 if only the owner knows
+   */
+  @ApiStatus.Internal
+  public record Voter(String id, boolean owns, long index) {
+  }
+
+  ClusterJournal(JournalOptions options, Surroundings surroundings, String host, ClusterIdentity identity,
+      JournalDirectory directory) {
+    this.options = new JournalOptions(options);
+    this.surroundings = surroundings;
+    this.host = host;
+    transport = new VoterTransport(host, identity, guard, VoterAddresses::of);
+    lock = directory.lock();
+    file = directory.file();
+    files = new LogFiles(options.getDirectory());
+    head = new LogHead(Protocol.OWN.least(), MemoryJournal.firstNumber(surroundings.wallClock().getAsLong()));
+    patient = Executors.newSingleThreadScheduledExecutor(DiskJournal.thread("journal"));
+    worker = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-owner"));
+    forgetter = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-forget"));
+    snapshotter = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-snapshot"));
+    room = new DiskRoom(surroundings.room(), System::nanoTime, options.getReserveBytes());
+  }
+
+  /**
+   * Locks the directory for this process. Blocks for a moment, because it reads the disk.
+   *
+   * @param host the address on which this voter listens for the others, at any free port
+   * @throws BadJournal if the directory cannot be used, with the reason and what to do
+   * @throws MissingDependency without Ratis
+   */
+  public static ClusterJournal open(JournalOptions options, Surroundings surroundings, String host,
+      ClusterIdentity identity) {
+    DiskJournal.requireRatis();
+    return new ClusterJournal(options, surroundings, host, identity, JournalDirectory.open(options.getDirectory()));
+  }
+
+  // ---------------------------------------------------------------- start
+
+  /**
+   * Starts to take part, if this host is a voter. Otherwise {@link #begin} makes it one.
+   *
+   * @return completes when others can connect to {@link #port}
+   */
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> start(Replica restored) {
+    return on(worker, () -> {
+      replica = restored;
+      SchemaFile.check(options.getDirectory(), replica.schema());
+      prepareFiles();
+      server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id())).setStateMachineRegistry(this::follow)
+          .setProperties(RatisSettings.voter(files.directory().getParent()))
+          .setParameters(transport.parameters()).build();
+      server.start();
+      port = server.getServerRpc().getInetSocketAddress().getPort();
+      setAddress(id(), host, port);
+      patient.scheduleWithFixedDelay(this::lookForRoom, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS);
+      return null;
+    });
+  }
+
+  /** Called at the start of a voter, and when another host becomes one. */
+  private VoterLog follow(RaftGroupId followed) {
+    voterLog = new VoterLog(files, replica, new Followed(), forgetter);
+    return voterLog;
+  }
+
+  private void prepareFiles() throws IOException {
+    if (file.begun()) {
+      files.prepare(true);
+      if (file.cluster().isEmpty()) { // the host was alone
+        file = file.inCluster(options.getDirectory(), file.node(), files.voters().get(0));
+      }
+    } else if (!files.segments().isEmpty()) { // it may have confirmed entries, though it did not know the others yet
+      files.repairTornTail();
+    } else {
+      Files.createDirectories(files.directory().getParent());
+    }
+  }
+
+  private void lookForRoom() {
+    room.look();
+    Ownership owner = owner();
+    if (owner != null) {
+      owner.queue().goOn();
+      snapshots.makeRoom();
+    }
+    if (failure != null && unreadable == null && !reopening
+        && System.nanoTime() - failedNs > TRY_AGAIN_MS * 1_000_000) {
+      reopening = true;
+      worker.execute(this::reopen);
+    }
+  }
+
+  /** Ratis writes nothing more to a log after one failed write, so the log is closed and read again. */
+  private void reopen() {
+    try {
+      if (isFollowing() && (!room.forCalls() || !files.canWrite())) {
+        return;
+      }
+      if (isFollowing()) {
+        long last = lastOnDisk();
+        removeGroup();
+        files.cutAfter(last); // the disk may not have kept what it was told to keep after that
+      }
+      files.prepare(true);
+      addGroup(List.of());
+      failure = null;
+      log.info("the disk of {} works again, and this host completes its copy of the objects", files.directory());
+    } catch (IOException | RuntimeException e) {
+      failure = e; // it may be another one now
+    } finally {
+      failedNs = System.nanoTime();
+      reopening = false;
+    }
+  }
+
+  /** The last entry that the disk of this host has. */
+  private long lastOnDisk() {
+    VoterLog following = voterLog;
+    return following == null ? RaftLog.INVALID_LOG_INDEX : following.lastOnDisk();
+  }
+
+  /** Why this host cannot keep a copy of the objects now; empty if it can. */
+  public Optional<String> problem() {
+    Throwable why = failure;
+    return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
+        : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
+        : room.forCalls() ? Optional.empty() : Optional.of("its disk is full");
+  }
+
+  /** Why this host cannot read the log, which no waiting mends; empty if it can. */
+  @ApiStatus.Internal
+  public Optional<String> unreadable() {
+    return Optional.ofNullable(unreadable);
+  }
+
+  private static <T> Future<T> on(ExecutorService executor, Callable<T> task) {
+    Promise<T> done = Promise.promise();
+    executor.execute(() -> {
+      try {
+        done.complete(task.call());
+      } catch (Exception | Error e) {
+        done.fail(e);
+      }
+    });
+    return done.future();
+  }
+
+  // ---------------------------------------------------------------- the log
+
+  private Ownership owner() {
+    VoterLog following = voterLog;
+    return following == null ? null : following.owner();
+  }
+
+  /** Makes a term of what this host has, and snapshots of it. */
+  private final class Followed implements VoterLog.Events, Ownership.Terms {
+    private EntryReplay followed;
+    private long followedBytes; // up to the latest snapshot
+
+    @Override
+    public Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException {
+      head.follow(replayed);
+      Ownership owner = new Ownership(division, term, this);
+      snapshots = new Snapshots(options, files, replayed, replica, owner.queue(), room, head, snapshotter,
+          done -> {
+            shorten();
+            done.run();
+          });
+      return owner;
+    }
+
+    @Override
+    public RecordQueue queue(Ownership term) {
+      return new RecordQueue(patient, surroundings.burst(), term, room, term.term(), head,
+          options.getWaitingBytes());
+    }
+
+    @Override
+    public LogHead head() {
+      return head;
+    }
+
+    /** The objects have changes that the log does not have. Another term begins with what it has. */
+    @Override
+    public void lost(Ownership term, Throwable why) {
+      if (owner() == term && isLeader()) {
+        log.warn("an entry was not stored ({}); the objects are read again", String.valueOf(why));
+        beginAnotherTerm();
+      }
+    }
+
+    @Override
+    public void stored(Ownership owner, RecordQueue.Batch batch, TermIndex at) {
+      stored = at.getIndex();
+      batch.kept();
+      snapshots.written(batch, at);
+    }
+
+    @Override
+    public void failed(Throwable why) {
+      if (failure != null) {
+        return;
+      }
+      failedNs = System.nanoTime();
+      failure = why;
+      log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
+          + "disk works and has room; then it completes the copy by itself", files.directory(), why.getMessage());
+      patient.execute(() -> { // it cannot store what it would promise as an owner
+        try {
+          server.leaderElectionManagement(LeaderElectionManagementRequest.newPause(self, server.getId(), group,
+              requests.incrementAndGet()));
+          beginAnotherTerm();
+        } catch (IOException e) {
+          log.warn("this host may still become the owner of the objects, though it cannot store them", e);
+        }
+      });
+    }
+
+    @Override
+    public void unreadable(Throwable why) {
+      unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();
+      failure = why;
+      log.error("the log cannot be read, so this host stops to follow it: {}. If its version is right, run 'holdfast "
+          + "journal check', or remove it from the cluster and add it again with an empty data directory", unreadable);
+      log.debug("the log cannot be read", why);
+      on(worker, () -> { // else it could become the owner of objects that it does not have
+        removeGroup();
+        return null;
+      }).onFailure(e -> log.debug("the log was closed already", e));
+    }
+
+    @Override
+    public void isVoter() throws IOException {
+      file = file.begin(options.getDirectory());
+    }
+
+    @Override
+    public void followed(EntryReplay replayed) {
+      if (replayed != followed) { // everything was read again
+        followed = replayed;
+        followedBytes = 0;
+      }
+      if (replayed.bytes() - followedBytes >= options.getSnapshotBytes()) {
+        followedBytes = replayed.bytes();
+        shorten();
+      }
+    }
+
+    @Override
+    public void writeSnapshot(TermIndex from) throws IOException {
+      if (from.getIndex() < 0) {
+        return;
+      }
+      try {
+        new SnapshotRun(files, replica, Future::succeededFuture, room, head, snapshotter, from).run()
+            .toCompletionStage().toCompletableFuture().join();
+      } catch (CompletionException e) {
+        throw new IOException("gave up a snapshot; the log continues without it", e.getCause());
+      }
+    }
+  }
+
+  /** Whichever voter gets the votes is the next owner. */
+  private void beginAnotherTerm() {
+    if (isLeader()) {
+      step(new TransferLeadershipRequest(self, server.getId(), group, requests.incrementAndGet(), null,
+          LONGEST_MOVE_MS)).onFailure(e -> log.warn("could not begin another term: {}", e.getMessage()));
+    }
+  }
+
+  /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */
+  private void shorten() {
+    reply(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(self, server.getId(), group,
+        requests.incrementAndGet(), LONGEST_REQUEST_MS)))
+        .onFailure(e -> log.warn("could not shorten the log; the next snapshot will", e));
+  }
+
+  @Override
+  public Journal current() {
+    Ownership owner = owner();
+    return owner == null ? this : owner;
+  }
+
+  /** Fails unless this host owns the log. */
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> append(JournalRecord record, ReplyContext context) {
+    Ownership owner = owner();
+    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.append(record, context);
+  }
+
+  @Override
+  public Future<Void> confirmRead() {
+    Ownership owner = owner();
+    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.confirmRead();
+  }
+
+  @Override
+  public String refusal() {
+    Ownership owner = owner();
+    return owner == null ? "this host does not own the objects of the cluster now; try again in a moment"
+        : owner.refusal();
+  }
+
+  @Override
+  public String refusal(boolean less) {
+    Ownership owner = owner();
+    return owner == null ? refusal() : owner.refusal(less);
+  }
+
+  @Override
+  public long newNumber() {
+    return head.newNumber();
+  }
+
+  @Override
+  public int protocol() {
+    return head.protocol();
+  }
+
+  /** All voters read this protocol, so this host writes it when it owns the log. */
+  public void raise(int protocol) {
+    if (head.raise(protocol)) {
+      log.info("all hosts that vote read protocol {}, so the log is written in it from now on", protocol);
+    }
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<JournalLoad> load() {
+    return Optional.ofNullable(owner()).map(owner -> owner.queue().load());
+  }
+
+  @Override
+  public boolean durable() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> node() {
+    return Optional.of(file.node());
+  }
+
+  /** Fails unless this host owns the log: the others may lack the latest entries. */
+  @ApiStatus.Internal
+  @Override
+  public Future<JournalCopy> copy() {
+    Ownership owner = owner();
+    return owner == null ? Future.failedFuture(new Unavailable(refusal()))
+        : JournalCopy.of(options.getDirectory(), owner.queue(), () -> stored, patient, snapshotter);
+  }
+
+  // ---------------------------------------------------------------- the voters
+
+  /** The name of this host among the voters. It never changes. */
+  public String id() {
+    return file.voter().isEmpty() ? file.node() : file.voter();
+  }
+
+  /** Whether this host votes, or did so once. */
+  public boolean hasVoted() {
+    return file.begun();
+  }
+
+  /** The id of the cluster that the log belongs to; empty for a host that is no voter yet. */
+  public String cluster() {
+    return file.cluster();
+  }
+
+  /** The address on which this voter listens for the others. */
+  public String host() {
+    return host;
+  }
+
+  /** The port at which it does; 0 before the start. */
+  public int port() {
+    return port;
+  }
+
+  /** Says where a voter listens now. */
+  public static void setAddress(String voter, String host, int port) {
+    VoterAddresses.set(voter, new InetSocketAddress(host, port));
+  }
+
+  /** The voter was away, and is there again. Returns at once. */
+  public void isBack(String voter) {
+    if (!voter.equals(id())) {
+      transport.connectAhead(voter);
+    }
+  }
+
+  /**
+   * Makes this host a voter.
+   *
+   * @param cluster the id of the cluster
+   * @param voters the first voters, the same at each of them; none if this host waits until the owner makes it one
+   */
+  public Future<Void> begin(String cluster, List<String> voters) {
+    return on(worker, () -> {
+      file = file.inCluster(options.getDirectory(), cluster, id());
+      addGroup(voters);
+      return null;
+    });
+  }
+
+  private void addGroup(List<String> voters) throws IOException {
+    requireSuccess(server.groupManagement(GroupManagementRequest.newAdd(self, server.getId(),
+        requests.incrementAndGet(), RaftGroup.valueOf(group, peers(voters)), false)));
+  }
+
+  private void removeGroup() throws IOException {
+    requireSuccess(server.groupManagement(GroupManagementRequest.newRemove(self, server.getId(),
+        requests.incrementAndGet(), group, false, false)));
+    CompletableFuture.runAsync(() -> { }, forgetter).join(); // so that nothing is forgotten which is read after this
+  }
+
+  /** Stops to follow the log, because this host has lost its vote. The files stay: {@link #begin} continues them. */
+  public Future<Void> leave() {
+    return on(worker, () -> {
+      if (isFollowing()) {
+        removeGroup();
+        failure = null;
+        replica.begin();
+      }
+      return null;
+    });
+  }
+
+  private static List<RaftPeer> peers(List<String> voters) {
+    return voters.stream().map(VoterAddresses::peer).toList();
+  }
+
+  private static void requireSuccess(RaftClientReply reply) {
+    if (!reply.isSuccess()) {
+      throw new Unavailable("the voters refused: " + reply.getException().getMessage());
+    }
+  }
+
+  private Future<Void> step(TransferLeadershipRequest request) {
+    return on(patient, () -> server.transferLeadershipAsync(request)).compose(sent -> reply(sent));
+  }
+
+  private static Future<Void> reply(CompletableFuture<RaftClientReply> sent) {
+    return Future.fromCompletionStage(sent).map(reply -> {
+      requireSuccess(reply);
+      return null;
+    });
+  }
+
+  /** Whether this host has a log. */
+  public boolean isVoter() {
+    return failure != null || isFollowing();
+  }
+
+  private boolean isLeader() {
+    return division().map(division -> division.getInfo().isLeader()).orElse(false);
+  }
+
+  private boolean isFollowing() {
+    return division().isPresent();
+  }
+
+  private Optional<RaftServer.Division> division() {
+    try {
+      return server != null && server.getGroupIds().iterator().hasNext() ? Optional.of(server.getDivision(group))
+          : Optional.empty();
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** The term in which this host owns the log, or has owned it last; terms ascend from owner to owner. */
+  public long term() {
+    return division().map(division -> division.getInfo().getCurrentTerm()).orElse(0L);
+  }
+
+  /** Whether this host has replayed everything that the owner had stored a moment ago. */
+  public boolean isCurrent() {
+    List<Voter> voters = voters();
+    long owner = voters.stream().filter(Voter::owns).mapToLong(Voter::index).max().orElse(Long.MAX_VALUE);
+    return voters.stream().anyMatch(voter -> voter.id().equals(id()) && voter.index() >= owner);
+  }
+
+  /** Whether a majority of voters, as far as this one knows, follows an owner. */
+  public boolean hasOwner() {
+    return division().map(division -> division.getInfo().getLeaderId() != null).orElse(failure != null);
+  }
+
+  /** False for a moment after this host got its vote: then its log cannot be read yet. */
+  private static boolean hasStarted(RaftServer.Division division) {
+    return division.getInfo().getLifeCycleState().isRunning();
+  }
+
+  /** The voters, as far as this host knows; empty if it has no log. */
+  @ApiStatus.Internal
+  public List<Voter> voters() {
+    return division().filter(ClusterJournal::hasStarted).map(division -> {
+      RaftPeerId owner = division.getInfo().getLeaderId();
+      Map<String, Long> indexes = new HashMap<>();
+      division.getCommitInfos().forEach(commit ->
+          indexes.put(commit.getServer().getId().toStringUtf8(), commit.getCommitIndex()));
+      return division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).map(id ->
+          new Voter(id.toString(), id.equals(owner), indexes.getOrDefault(id.toString(), -1L))).toList();
+    }).orElse(List.of());
+  }
+
+  /** Changes who votes. Fails unless this host owns the log. Raft allows one change at a time. */
+  public Future<Void> setVoters(List<String> voters) {
+    return on(patient, () -> server.setConfigurationAsync(new SetConfigurationRequest(self, server.getId(), group,
+        requests.incrementAndGet(), SetConfigurationRequest.Arguments.newBuilder().setServersInNewConf(peers(voters))
+            .build()))).compose(ClusterJournal::reply);
+  }
+
+  /**
+   * The first step of a hand-over: this host answers no more reads by its lease. So the other voters may {@link #allow}
+   * another one to take over at once.
+   *
+   * @return the term of this host
+   */
+  public long endLease() {
+    Ownership owner = owner();
+    if (owner == null) {
+      throw new Unavailable(refusal());
+    }
+    owner.endLease();
+    return owner.term();
+  }
+
+  /** The owner of that term has ended its lease, and wants that voter to be the next owner. */
+  public void allow(String voter, long term) {
+    guard.allow(voter, term);
+  }
+
+  /** Hands the log over to another voter, after everything that was appended is stored, unless the disk is full. */
+  public Future<Void> handOver(String voter) {
+    Ownership owner = owner();
+    return owner == null ? Future.failedFuture(new Unavailable(refusal()))
+        : (room.forEntries() ? owner.queue().barrier() : Future.<Void>succeededFuture()).compose(stored ->
+            step(new TransferLeadershipRequest(self, server.getId(), group, requests.incrementAndGet(),
+                RaftPeerId.valueOf(voter), LONGEST_REQUEST_TO_MOVE_MS)))
+            .recover(e -> isLeader() ? Future.failedFuture(e)
+                : awaitNext(voter, System.nanoTime() + LONGEST_MOVE_MS * 1_000_000));
+  }
+
+  /** Looks for itself who got the votes: the timer of an earlier hand-over makes Ratis give up a later one. */
+  private Future<Void> awaitNext(String voter, long untilNs) {
+    String next = voters().stream().filter(each -> each.owns() && !each.id().equals(id())).map(Voter::id).findFirst()
+        .orElse("");
+    if (next.equals(voter)) {
+      return Future.succeededFuture();
+    } else if (!next.isEmpty() || System.nanoTime() - untilNs > 0) {
+      return Future.failedFuture(new Unavailable("the voters chose " + (next.isEmpty() ? "nobody yet" : next)));
+    }
+    Promise<Void> known = Promise.promise();
+    patient.schedule(() -> awaitNext(voter, untilNs).onComplete(known), LOOK_FOR_OWNER_MS, TimeUnit.MILLISECONDS);
+    return known.future();
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  @Override
+  public Future<Void> close() {
+    return on(worker, () -> {
+      Ownership owner = owner();
+      if (owner != null) {
+        owner.end("the host has stopped; connect to another host, or try again later");
+      }
+      if (server != null) {
+        server.close();
+      }
+      patient.shutdown();
+      forgetter.shutdown();
+      snapshotter.shutdownNow();
+      lock.close(); // last, because then another process may use the directory
+      worker.shutdown();
+      return null;
+    });
+  }
+}

@@ -1,0 +1,288 @@
+package io.holdfast.journal;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.MissingDependency;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A journal on this machine's disk: a log that is forced to the disk before calls are answered, and snapshots that
+ * shorten it. docs/durability.md describes the guarantees and the files. Needs {@code ratis-server} and
+ * {@code ratis-metrics-default} of {@code org.apache.ratis}, which are optional dependencies of Holdfast.
+ */
+public class DiskJournal implements Journal {
+  private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
+  private static final long LOOK_FOR_ROOM_MS = 200;
+  private static final long TELL_PROGRESS_MS = 1_000;
+  private static final long LONGEST_CLOSE_MS = 5_000;
+
+  private final JournalOptions options;
+  private final Surroundings surroundings;
+  private final JournalLock lock;
+  private final JournalFile file;
+  private final LogFiles files;
+  private final LogHead head;
+  private final ScheduledExecutorService patient; // runs what waits for the disk
+  private final ExecutorService starter;
+  private final ExecutorService snapshotter;
+  private final Promise<Void> closed = Promise.promise();
+  private final AtomicBoolean closing = new AtomicBoolean();
+  private volatile long stored; // the last entry that this run has written
+  private volatile RecordQueue queue; // null until the journal has been read
+  private volatile int percentRead; // until then
+  private Snapshots snapshots; // set before the queue
+  private LogWriter writer; // null until the journal has been read; used by the starting thread
+  private LogReplay reading; // null once Ratis is closed; used by the starting thread
+
+  /**
+   * The environment of a journal.
+   *
+   * @param wallClock milliseconds since 1970; read once at the start
+   * @param room the free space of the disk, in bytes
+   * @param burst runs a task that answers many calls, so that each event loop is woken only once
+   * @param progress receives the progress of the start every second
+   */
+  public record Surroundings(LongSupplier wallClock, LongSupplier room, Executor burst,
+      Consumer<ReplayProgress> progress) {
+    /** The environment of this machine. */
+    public static Surroundings of(Path directory, Executor burst, Consumer<ReplayProgress> progress) {
+      return new Surroundings(System::currentTimeMillis, directory.toFile()::getUsableSpace, burst, progress);
+    }
+  }
+
+  DiskJournal(JournalOptions options, Surroundings surroundings, JournalDirectory directory) {
+    this.options = new JournalOptions(options);
+    this.surroundings = surroundings;
+    lock = directory.lock();
+    file = directory.file();
+    files = new LogFiles(options.getDirectory());
+    head = new LogHead(Protocol.OWN.latest(), MemoryJournal.firstNumber(surroundings.wallClock.getAsLong()));
+    patient = Executors.newSingleThreadScheduledExecutor(thread("journal"));
+    starter = Executors.newSingleThreadExecutor(thread("journal-start"));
+    snapshotter = Executors.newSingleThreadExecutor(thread("journal-snapshot"));
+  }
+
+  static ThreadFactory thread(String name) {
+    return task -> {
+      Thread thread = new Thread(task, "holdfast-" + name);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+
+  /**
+   * Locks the directory for this process. Blocks for a moment, because it reads the disk.
+   *
+   * @throws BadJournal if the directory cannot be used, with the reason and what to do
+   * @throws MissingDependency without Ratis
+   */
+  public static DiskJournal open(JournalOptions options, Surroundings surroundings) {
+    requireRatis();
+    return new DiskJournal(options, surroundings, JournalDirectory.open(options.getDirectory()));
+  }
+
+  static void requireRatis() {
+    MissingDependency.require("org.apache.ratis.server.RaftServer", "a journal", "org.apache.ratis:ratis-server");
+    MissingDependency.require("org.apache.ratis.metrics.impl.MetricRegistriesImpl", "a journal",
+        "org.apache.ratis:ratis-metrics-default");
+  }
+
+  // ---------------------------------------------------------------- start
+
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> start(Replica replica) {
+    Promise<Void> started = Promise.promise();
+    starter.execute(() -> {
+      try {
+        startNow(replica);
+        started.complete();
+      } catch (BadJournal e) {
+        started.fail(e);
+      } catch (Exception | Error e) {
+        started.fail(new BadJournal("the journal in " + options.getDirectory() + " did not start: " + e, e));
+      }
+    });
+    return started.future();
+  }
+
+  private void startNow(Replica replica) throws Exception {
+    long beganNs = System.nanoTime();
+    SchemaFile.check(options.getDirectory(), replica.schema());
+    files.prepare(file.begun());
+    long bytes = files.bytes();
+    AtomicLong bytesRead = new AtomicLong();
+    var telling = patient.scheduleAtFixedRate(() -> surroundings.progress.accept(new ReplayProgress(replica.objects(),
+        replica.facts(), bytesRead.get(), bytes, (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
+        TELL_PROGRESS_MS, TimeUnit.MILLISECONDS);
+    reading = new LogReplay(files, replica::replay, more ->
+        percentRead = (int) (100 * bytesRead.addAndGet(more) / Math.max(1, bytes)));
+    try {
+      continueLog(reading.run(), reading.replayed(), replica);
+    } finally {
+      telling.cancel(false);
+      starter.execute(this::closeRatis); // takes a second; the host already serves calls
+    }
+    file.begin(options.getDirectory());
+    replica.own();
+  }
+
+  private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
+    head.follow(replayed);
+    DiskRoom room = new DiskRoom(surroundings.room, System::nanoTime, options.getReserveBytes());
+    writer = new LogWriter(SegmentWriter.after(reading.getLastAppliedTermIndex().getIndex(), files), term,
+        new Written());
+    RecordQueue waiting = new RecordQueue(patient, surroundings.burst, writer, room, term, head,
+        options.getWaitingBytes());
+    snapshots = new Snapshots(options, files, replayed, replica, waiting, room, head, snapshotter,
+        new LogShortener(files, snapshotter)::run);
+    queue = waiting;
+    patient.scheduleWithFixedDelay(() -> {
+      room.look();
+      waiting.goOn();
+      snapshots.makeRoom();
+    }, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Is told what the log's writer has done. */
+  private final class Written implements LogWriter.WriteListener {
+    @Override
+    public void written(RecordQueue.Batch batch, TermIndex at) {
+      stored = at.getIndex();
+      batch.kept();
+      snapshots.written(batch, at);
+    }
+
+    @Override
+    public void failed(Throwable why) {
+      if (queue.fail("writing the journal failed (" + why + "); check the disk, then restart the host. Acknowledged "
+          + "changes are safe")) {
+        log.error("the journal accepts no more writes", why);
+      }
+    }
+  }
+
+  private void closeRatis() {
+    if (reading != null) {
+      reading.closeRatis();
+      reading = null; // frees its memory
+    }
+  }
+
+  // ---------------------------------------------------------------- while it runs
+
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> append(JournalRecord record, ReplyContext context) {
+    RecordQueue opened = queue;
+    return opened == null ? Future.failedFuture(new Unavailable("the call did not run: " + refusal()))
+        : opened.append(RecordCodec.encode(record), context);
+  }
+
+  @Override
+  public String refusal() {
+    return refusal(false);
+  }
+
+  @Override
+  public String refusal(boolean less) {
+    RecordQueue opened = queue;
+    return opened == null ? "reading the journal, " + percentRead + " %" : opened.refusal(less);
+  }
+
+  @Override
+  public boolean isStuck() {
+    RecordQueue opened = queue;
+    return opened != null && opened.isStuck();
+  }
+
+  @Override
+  public long newNumber() {
+    return head.newNumber();
+  }
+
+  @Override
+  public boolean isWriting() {
+    RecordQueue written = queue;
+    return written != null && written.isWriting();
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<JournalLoad> load() {
+    return Optional.ofNullable(queue).map(RecordQueue::load);
+  }
+
+  @Override
+  public boolean durable() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> node() {
+    return Optional.of(file.node());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Future<JournalCopy> copy() {
+    return JournalCopy.of(options.getDirectory(), queue, () -> stored, patient, snapshotter);
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  @Override
+  public Future<Void> close() {
+    if (closing.getAndSet(true)) {
+      return closed.future();
+    }
+    Promise<Void> appended = Promise.promise(); // waits for all writes, unless the disk fails
+    (queue == null ? Future.succeededFuture() : queue.barrier()).onComplete(kept -> appended.tryComplete());
+    patient.schedule(() -> appended.tryComplete(), LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
+    appended.future().onComplete(kept -> starter.execute(() -> {
+      try {
+        closeNow();
+        closed.complete();
+      } catch (IOException | RuntimeException | InterruptedException e) {
+        closed.fail(e);
+      } finally {
+        starter.shutdown();
+      }
+    }));
+    return closed.future();
+  }
+
+  private void closeNow() throws IOException, InterruptedException {
+    if (queue != null) {
+      queue.fail("the host has stopped; connect to another host, or try again later");
+    }
+    patient.shutdown();
+    snapshotter.shutdownNow();
+    closeRatis();
+    boolean ended = snapshotter.awaitTermination(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
+    if (writer != null && !writer.close(LONGEST_CLOSE_MS) || !ended) {
+      throw new IOException("the disk of " + options.getDirectory()
+          + " does not answer, so the journal is still open and "
+          + "locked until this process ends: check the disk, then kill the process");
+    }
+    lock.close(); // last, because then another process may use the directory
+    log.debug("the journal in {} is closed", options.getDirectory());
+  }
+}

@@ -1,0 +1,115 @@
+package io.holdfast.model;
+
+import io.holdfast.error.HoldfastException;
+import io.vertx.core.Future;
+import io.vertx.core.VertxException;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.spi.tracing.SpanKind;
+import io.vertx.core.spi.tracing.TagExtractor;
+import io.vertx.core.spi.tracing.VertxTracer;
+import io.vertx.core.tracing.TracingPolicy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The span of a traced call at its object. It goes through the tracer of Vert.x, so Holdfast needs no tracing library.
+ * Spans have no arguments, results or error messages, because these contain users' data.
+ */
+@ApiStatus.Internal
+public final class CallSpan {
+  private static final TagExtractor<List<Map.Entry<String, String>>> TAGS = new TagExtractor<>() {
+    @Override
+    public int len(List<Map.Entry<String, String>> tags) {
+      return tags.size();
+    }
+
+    @Override
+    public String name(List<Map.Entry<String, String>> tags, int index) {
+      return tags.get(index).getKey();
+    }
+
+    @Override
+    public String value(List<Map.Entry<String, String>> tags, int index) {
+      return tags.get(index).getValue();
+    }
+  };
+
+  /** Where a call spends its time, in this order. */
+  public enum CallPhase {
+    /** It waits for its turn. */
+    TURN,
+    /** It runs, or waits in the object. */
+    OBJECT,
+    /** Its answer waits for the journal. */
+    JOURNAL
+  }
+
+  private final ContextInternal context;
+  private final LongSupplier nanos;
+  private final Object span;
+  private final List<Map.Entry<String, String>> times = new ArrayList<>();
+  private CallPhase phase = CallPhase.TURN;
+  private long sinceNs;
+
+  /** Begins the span of a call with a trace context. @param object the context of its object, which has a tracer */
+  public CallSpan(ContextInternal object, String type, Call call, LongSupplier nanos) {
+    this.nanos = nanos;
+    context = object.duplicate(); // the tracer keeps its span there
+    String name = call.target().name();
+    String operation = HoldfastException.shortened(call.operation());
+    span = tracer(context).receiveRequest(context, SpanKind.RPC, TracingPolicy.PROPAGATE,
+        List.of(Map.entry("rpc.system", "holdfast"), Map.entry("rpc.service", type), Map.entry("rpc.method", operation),
+            Map.entry("holdfast.object", Names.isAnonymous(name) ? "~" : name)), // such a name is a capability
+        type + "." + operation, call.data().trace().headers().entrySet(), TAGS);
+    sinceNs = nanos.getAsLong();
+  }
+
+  @SuppressWarnings("unchecked") // a tracer gets back what it has made
+  private static VertxTracer<Object, Object> tracer(ContextInternal context) {
+    return context.tracer();
+  }
+
+  /**
+   * Makes the client's span of a call, if the calling code runs in a trace.
+   *
+   * @param answer ends the span
+   * @return what the call carries; null for nothing
+   */
+  public static TraceContext ofClient(String operation, Future<?> answer) {
+    ContextInternal context = ContextInternal.current();
+    if (context == null) {
+      return null;
+    }
+    Map<String, String> headers = new HashMap<>();
+    Object span = context.tracer() == null ? null : tracer(context).sendRequest(context, SpanKind.RPC,
+        TracingPolicy.PROPAGATE, List.of(Map.entry("rpc.system", "holdfast"), Map.entry("rpc.method", operation)),
+        operation, headers::put, TAGS);
+    if (span != null) {
+      answer.onComplete(done -> tracer(context).receiveResponse(context, List.of(), span, bare(done.cause()), TAGS));
+    }
+    return TraceContext.of(headers.get(TraceContext.PARENT), headers.get(TraceContext.STATE));
+  }
+
+  private static Throwable bare(Throwable failure) {
+    return failure == null ? null : new VertxException(failure.getClass().getSimpleName(), true);
+  }
+
+  synchronized void enter(CallPhase next) {
+    long nowNs = nanos.getAsLong();
+    times.add(Map.entry("holdfast." + phase.name().toLowerCase(Locale.ROOT) + "_us",
+        String.valueOf((nowNs - sinceNs) / 1_000)));
+    phase = next;
+    sinceNs = nowNs;
+  }
+
+  /** @param failure null if the call has a result */
+  synchronized void end(HoldfastException failure) {
+    enter(phase);
+    tracer(context).sendResponse(context, times, span, bare(failure), TAGS);
+  }
+}

@@ -1,0 +1,65 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.model.Origin;
+import io.vertx.core.Future;
+import java.util.concurrent.Callable;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Everything an object is given by its host. */
+@ApiStatus.Internal
+public interface ObjectEnvironment {
+
+  Clock clock();
+
+  /** Where this object's turns go. */
+  Journal journal();
+
+  /** The object's context, for what the journal answers: at once when called on it. Callable from any thread. */
+  ReplyContext replyContext();
+
+  SessionLedger sessions();
+
+  ObjectLimits limits();
+
+  /** Runs the task on the object's context, after what is already queued there. Callable from any thread. */
+  void run(Runnable task);
+
+  /**
+   * Lets the calls that are made from here on, on this thread, know that they come from that operation, also those of
+   * its continuations and on a worker.
+   *
+   * @return ends that on this thread
+   */
+  default Runnable enter(Origin operation) {
+    return () -> { };
+  }
+
+  /** Runs blocking code of a user's class off the event loop. */
+  <T> Future<T> runOnWorker(Callable<T> code);
+
+  /** The next number of the host's one counter of fencing tokens and incarnations: ascending, below 2^53. */
+  long newToken();
+
+  /** What is told of calls. */
+  default CallMeter meter() {
+    return CallMeter.NONE;
+  }
+
+  /** Whether the host is short of memory: then nothing may grow. Cheap. */
+  boolean shortOfMemory();
+
+  /** Somebody began to use the object, or it has ended. On the object's context. */
+  default void inUse(ObjectRuntime object, boolean now) {
+    // nobody asks
+  }
+
+  /** The object as a client of others. On the object's context. */
+  default ObjectClient client() {
+    throw new UnsupportedOperationException("this host lets its objects call nobody");
+  }
+
+  /** Takes the object out of its host; completes when its name is free again. */
+  Future<Void> drop();
+}

@@ -1,0 +1,554 @@
+package io.holdfast.object;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.journal.CommonFact;
+import io.holdfast.journal.JournalRecord.Removed;
+import io.holdfast.journal.TurnRecord;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Wait;
+import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/**
+ * The turn that is running, from top to bottom:
+ * <ol>
+ * <li>{@link #run} runs the operation of a call; {@link #resume} goes on with a caller who has waited.
+ * <li>{@link #commit} applies each fact at once, and notes how to undo it.
+ * <li>{@link #complete} converts the result, and asks whether the caller can receive it ({@link Call#refusalOf}). If
+ * not, the facts are undone: what the operation removed stays in the object.
+ * <li>{@link #close} gives the facts to the journal as one record. The answers leave when that record is kept.
+ * </ol>
+ *
+ * <p>One instance serves all turns of an object.
+ */
+final class Turn {
+  private final LiveObject live;
+  private final TurnQueue turns;
+  private final ObjectSessions sessions;
+  private final SessionNotes notes;
+  private final Consumer<Runnable> inTurn;
+  private final ParkedCallers parked;
+  private final PassedCalls passed; // null unless a journal keeps an object that passes its calls on
+
+  // the call
+  private Call current; // in whose name the turn acts now; null for nobody's
+  private boolean hasParked;
+  private CallBatch batch; // null unless one runs
+
+  // how to undo what it did
+  private Call undoable; // the call whose facts can be undone; null for none
+  private boolean changedBefore; // it had made facts before these
+  private int factsBefore; // of the turn
+  private List<Runnable> undos; // of its facts, in their order; null for none
+  private List<BooleanSupplier> removed; // how to put back what they removed, in their order; null for nothing
+  private boolean removedInBatch; // then not all that they removed was for the caller
+
+  // the turn's outcome
+  private long factNumber; // of the object's latest fact
+  private List<Object> facts = new ArrayList<>(1);
+  private final TurnAnswers answers;
+  private Future<Void> lastKept = Future.succeededFuture();
+  private Feed feed; // null while nobody watches
+
+  /** @param inTurn runs a body as a turn of its own, or queues it */
+  Turn(LiveObject live, TurnQueue turns, ObjectSessions sessions, SessionNotes notes, Consumer<Runnable> inTurn) {
+    this.live = live;
+    this.turns = turns;
+    this.sessions = sessions;
+    this.notes = notes;
+    this.inTurn = inTurn;
+    answers = new TurnAnswers(live);
+    parked = new ParkedCallers(live, this, sessions);
+    passed = live.object.passesCallsOn() && live.host.journal().durable() ? new PassedCalls(notes) : null;
+  }
+
+  // ---------------------------------------------------------------- a call runs
+
+  /**
+   * Runs the operation and answers the call.
+   *
+   * @param common runs the operations that objects of every type have; null if the operation is the type's
+   * @return null; or what the call still waits for, because it is parked or its class answers later
+   */
+  Future<?> run(Call call, OperationModel operation, ObjectOperations common) {
+    hasParked = false;
+    current = call;
+    if (operation.answersWithData()) {
+      beginUndoable();
+    }
+    try {
+      Object answer;
+      try {
+        answer = common == null ? live.object.run(operation, call.arguments())
+            : operation.run(common, call.arguments());
+      } catch (Throwable failure) {
+        endUndoable();
+        HoldfastException refused = common == null && !(failure instanceof BadArguments) ? live.object.ran(operation)
+            : null;
+        finish(call, null, refused == null ? Failures.of(failure) : refused);
+        return null;
+      }
+      if (answer instanceof Future<?> future && !future.isComplete()) {
+        return future;
+      }
+      if (common == null) {
+        ran(call, operation, answer);
+      } else {
+        complete(call, operation, answer);
+      }
+      return null;
+    } finally {
+      endUndoable();
+      current = null;
+    }
+  }
+
+  /** A caller who has waited can go on. */
+  void resume(Waiter<?> waiter) {
+    inNameOf(waiter.call(), () -> {
+      if (waiter.isUndoable) { // the caller may turn out to be unable to receive what it waited for
+        beginUndoable();
+      }
+      waiter.serve();
+      endUndoable();
+    });
+  }
+
+  /** What the body commits is committed by this call. */
+  void inNameOf(Call call, Runnable body) {
+    Call before = current;
+    current = call;
+    try {
+      body.run();
+    } finally {
+      current = before;
+    }
+  }
+
+  /** Lets the caller wait in its line. @throws HoldfastException when it may not */
+  void park(Waiter<?> waiter, Wait wait) {
+    if (batch != null) {
+      throw new BadArguments("this operation always waits, so it cannot be part of a batch; call it alone");
+    }
+    parked.park(waiter, wait, undoable != null);
+    hasParked = true;
+  }
+
+  /** Whether callers can wait; otherwise their wait is over at once. */
+  boolean canWait() {
+    return batch == null;
+  }
+
+  /** Whether the latest operation has let its caller wait. */
+  boolean hasParked() {
+    return hasParked;
+  }
+
+  /** From now on the operations of a batch run; null for an end of that. */
+  void batch(CallBatch running) {
+    batch = running;
+  }
+
+  // ---------------------------------------------------------------- its facts take effect
+
+  /** Applies the fact; it is one of this turn. */
+  void commit(Object fact) {
+    live.requireAlive();
+    live.requireReadable(fact);
+    if (batch == null) {
+      noteUndo(fact);
+    } else if (!batch.add(fact)) {
+      return;
+    }
+    add(fact);
+    if (passed != null && live.object.changesStateBy(fact)) {
+      passed.changesState();
+    }
+    try {
+      live.object.applyFact(fact);
+    } catch (RuntimeException | Error e) {
+      throw live.breakBecause("applying " + fact.getClass().getSimpleName() + " to", e);
+    }
+  }
+
+  /** The same for a fact of the kind that every object can have. */
+  void commitCommon(CommonFact fact) {
+    live.requireAlive();
+    add(fact);
+    if (passed != null) {
+      passed.changesState();
+    }
+    live.common.apply(fact);
+  }
+
+  private void add(Object fact) {
+    factNumber++;
+    facts.add(fact);
+    Call maker = maker();
+    if (maker != null) {
+      notes.madeFact(maker.caller());
+      maker.markFacts();
+    }
+  }
+
+  // ---------------------------------------------------------------- and can be undone
+
+  /** From here to {@link #endUndoable}, the facts of the present call can be undone. */
+  void beginUndoable() {
+    endUndoable();
+    undoable = current;
+    changedBefore = current.madeFacts();
+    factsBefore = facts.size();
+  }
+
+  void endUndoable() {
+    undoable = null;
+    undos = null;
+    removed = null;
+    removedInBatch = false;
+  }
+
+  private void noteUndo(Object fact) {
+    if (undoable == null) {
+      return;
+    }
+    Runnable undo = live.object.undoOf(fact);
+    if (undo == null) { // then neither can those before it be undone
+      endUndoable();
+      return;
+    }
+    addUndo(undo);
+    addRemoval(fact);
+  }
+
+  /** Notes how to undo the next fact. */
+  private void addUndo(Runnable undo) {
+    undos = undos == null ? new ArrayList<>(1) : undos;
+    undos.add(undo);
+  }
+
+  /** Notes how to put back, in a later turn, what the next fact removes for the caller. */
+  private void addRemoval(Object fact) {
+    BooleanSupplier putBack = undoable.caller().repeatable() ? live.object.putBackOf(fact) : null;
+    if (putBack != null) {
+      removed = removed == null ? new ArrayList<>(1) : removed;
+      removed.add(putBack);
+    }
+  }
+
+  /** Notes how to undo the next fact of a batch. @param forCaller whether the caller alone gets what it removes */
+  void noteUndo(Object fact, Runnable undo, boolean forCaller) {
+    addUndo(undo);
+    if (forCaller) {
+      addRemoval(fact);
+    }
+    removedInBatch = removed != null;
+  }
+
+  /** Whether the caller gets something that the object has no more, and that can be put back. */
+  boolean hasRemoved() {
+    return removed != null;
+  }
+
+  /** The call that runs has removed something from another object: the caller has to confirm the answer. */
+  void removedElsewhere() {
+    removed = removed == null ? new ArrayList<>(0) : removed;
+    removedInBatch = true;
+  }
+
+  /** Undoes the facts, the last one first. @throws HoldfastException when that fails, which breaks the object */
+  void undo() {
+    List<Runnable> all = undos;
+    undos = null;
+    removed = null;
+    if (all == null) {
+      return;
+    }
+    for (int i = all.size() - 1; i >= 0; i--) {
+      Object fact = facts.remove(facts.size() - 1);
+      factNumber--;
+      try {
+        all.get(i).run();
+      } catch (RuntimeException | Error e) {
+        throw live.breakBecause("taking back " + fact.getClass().getSimpleName() + " from", e);
+      }
+    }
+    if (facts.isEmpty()) {
+      notes.madeNoFacts();
+    }
+    if (!changedBefore) {
+      undoable.forgetFacts();
+    }
+  }
+
+  // ---------------------------------------------------------------- the result becomes the answer
+
+  /** The type's operation has run to its end. @param answer its result, or its completed Future */
+  void ran(Call call, OperationModel operation, Object answer) {
+    HoldfastException refused = live.object.ran(operation);
+    if (refused == null) {
+      complete(call, operation, answer);
+    } else {
+      finish(call, null, refused);
+    }
+  }
+
+  /** Answers the call, if it can receive the result. @param answer as above */
+  void complete(Call call, OperationModel operation, Object answer) {
+    Object result = answer;
+    if (answer instanceof AsyncResult<?> done) {
+      if (done.failed()) {
+        finish(call, null, Failures.of(done.cause()));
+        return;
+      }
+      result = done.result();
+    }
+    Value value;
+    try {
+      value = operation.resultValue(result);
+    } catch (RuntimeException e) {
+      finishWithoutValue(call, operation, e.getMessage());
+      return;
+    } catch (StackOverflowError e) { // the object has done its work: a result that cannot be told does not break it
+      finishWithoutValue(call, operation, "it holds itself, or is nested too deep; return lists and maps that end");
+      return;
+    } catch (OutOfMemoryError e) { // nor does one that many callers ask for at a time
+      finishWithout(call, "MemoryError", "the host has no memory for the result of " + call
+          + "; ask for less at a time, or give the host a larger heap (-Xmx)");
+      return;
+    }
+    HoldfastException refusal = undos == null ? null : call.refusalOf(value);
+    if (refusal == null) {
+      finish(call, value, null);
+    } else {
+      finish(call, null, undoBecause(refusal));
+    }
+  }
+
+  private void finishWithoutValue(Call call, OperationModel operation, String why) {
+    finishWithout(call, "TypeError", operation.name() + " gave a result that has no value: " + why);
+  }
+
+  private void finishWithout(Call call, String type, String why) {
+    finish(call, null, undos == null ? new Failed(type, why + ". The operation has run")
+        : undoBecause(new Failed(type, why + ". The operation had no effect")));
+  }
+
+  /** Undoes the facts, because nobody can receive the result. @return that reason, or that the object broke */
+  private HoldfastException undoBecause(HoldfastException why) {
+    try {
+      undo();
+      return why;
+    } catch (HoldfastException broken) {
+      return broken;
+    }
+  }
+
+  /** Answers the call with the result, or with the failure unless that is null. A repeat gets the same answer. */
+  void finish(Call call, Value result, HoldfastException failure) {
+    boolean toConfirm = removed != null && failure == null && call.confirms();
+    if (passed != null) {
+      passed.answered(call);
+    }
+    if (sessions.keep(call, result, failure, removed, toConfirm) && (passed == null || passed.keepsAnswerOf(call))) {
+      notes.answered(call.caller(), result, failure,
+          !toConfirm ? null : removedInBatch ? sessions.removed(removed)
+              : new Removed(factsBefore, facts.size() - factsBefore, List.of()));
+      if (toConfirm) {
+        call.toConfirm();
+      }
+    }
+    answers.add(call, result, failure);
+  }
+
+  TurnAnswers answers() {
+    return answers;
+  }
+
+  // ---------------------------------------------------------------- the journal gets the record
+
+  /**
+   * The turn is over: its answers leave when its facts are kept, or for a read, when the state is confirmed. No answer,
+   * not even a read's, overtakes the facts of an earlier turn.
+   */
+  void close() {
+    boolean writes = !facts.isEmpty() || !notes.isEmpty();
+    if (!writes && answers.isEmpty()) {
+      return;
+    }
+    if (writes && passed != null && !passed.keepsTurn()) {
+      announce(record());
+      forgetFacts();
+      writes = false;
+    }
+    answers.leave(live.hasEnded() ? lastKept : writes ? append() : confirmRead(), writes);
+  }
+
+  private Future<Void> confirmRead() {
+    return lastKept.succeeded() ? live.host.journal().confirmRead()
+        : lastKept.compose(kept -> live.host.journal().confirmRead());
+  }
+
+  private Future<Void> append() {
+    TurnRecord record = record();
+    forgetFacts();
+    Future<Void> kept;
+    try {
+      kept = live.host.journal().append(record, live.host.replyContext());
+    } catch (RuntimeException | Error e) {
+      kept = Future.failedFuture(e);
+    }
+    appended(record, kept);
+    return kept;
+  }
+
+  /** What the journal has to keep of the turn; null for nothing. */
+  TurnRecord record() {
+    return facts.isEmpty() && notes.isEmpty() ? null : new TurnRecord(live.name, live.incarnation,
+        factNumber - facts.size() + 1, facts, live.type.facts(), notes.sessions(), notes.answers());
+  }
+
+  private void appended(TurnRecord record, Future<Void> kept) {
+    lastKept = kept;
+    if (passed != null && !record.facts().isEmpty()) {
+      passed.kept(factNumber);
+    }
+    announce(record);
+  }
+
+  /** Tells the quotas and the watchers what the turn has changed. */
+  private void announce(TurnRecord record) {
+    if (live.footprint != null && !record.facts().isEmpty()) {
+      live.footprint.changed(record.facts());
+    }
+    if (feed != null && !record.facts().isEmpty() && !feed.appended(record)) {
+      feed = null;
+    }
+  }
+
+  /** As {@link #close}, when the record has gone to the journal as a part of a batch. @param record null for none */
+  void closeWith(TurnRecord record, Future<Void> kept) {
+    if (record != null) {
+      forgetFacts();
+      appended(record, kept);
+    }
+    answers.leave(kept, record != null);
+  }
+
+  private void forgetFacts() {
+    facts = new ArrayList<>(1);
+    notes.clear();
+  }
+
+  /** The object ends, perhaps in the middle of a turn. Its facts are then never kept, so its answers are not true. */
+  void breakOff(HoldfastException reason) {
+    if (!facts.isEmpty()) {
+      answers.replaceBecause(reason);
+    }
+    forgetFacts();
+    close();
+    if (!(reason instanceof ObjectGone)) { // which nobody may hear before it is kept
+      lastKept = Future.succeededFuture();
+    }
+  }
+
+  // ---------------------------------------------------------------- what others ask
+
+  LiveObject live() {
+    return live;
+  }
+
+  ParkedCallers parked() {
+    return parked;
+  }
+
+  /** Null unless a journal keeps an object that passes its calls on. */
+  PassedCalls passed() {
+    return passed;
+  }
+
+  /** The call that runs, or whose waiting has an end; null in a timer's turn. */
+  Call current() {
+    return current;
+  }
+
+  /** Who made the call that runs; anonymous in a timer's turn. */
+  Caller caller() {
+    Call maker = maker();
+    return maker == null ? Caller.anonymous() : maker.caller();
+  }
+
+  /** The call that is running, also while its class's Future is awaited; null in a timer's turn. */
+  private Call maker() {
+    return current == null ? turns.pending() : current;
+  }
+
+  /** Milliseconds on the host's clock; while a batch runs, of its beginning. */
+  long nowMs() {
+    return batch == null ? live.host.clock().nowMs() : batch.beganMs();
+  }
+
+  /** The number of the object's latest fact. */
+  long factNumber() {
+    return factNumber;
+  }
+
+  /** Of an object that is being brought back: its latest fact. */
+  void replayed(long number) {
+    factNumber = number;
+    if (passed != null) {
+      passed.kept(number);
+    }
+  }
+
+  /** Completes when the facts of all turns before are kept. */
+  Future<Void> lastKept() {
+    return lastKept;
+  }
+
+  /** No answer leaves before that is kept: the object's own making, or its end. */
+  void after(Future<Void> kept) {
+    lastKept = kept;
+  }
+
+  /**
+   * For those who watch; from the first of them on.
+   *
+   * @param begin makes one, given the number of the first fact that it will be told
+   */
+  Feed feed(LongFunction<Feed> begin) {
+    if (feed == null) {
+      feed = begin.apply(factNumber - facts.size() + 1);
+    }
+    return feed;
+  }
+
+  /** How many callers wait for facts. */
+  int watching() {
+    return feed == null ? 0 : feed.waiting();
+  }
+
+  /** Runs the body as a turn of its own, or queues it. */
+  void next(Runnable body) {
+    inTurn.accept(body);
+  }
+
+  /** Runs the body as a turn of its own, that many milliseconds from now. */
+  Clock.Timer after(long delayMs, Runnable body) {
+    if (batch != null && batch.isOnCopy()) { // which no timer may outlive
+      throw new BadArguments("this operation starts a timer, which cannot be undone; call it alone");
+    }
+    return live.host.clock().after(delayMs, () -> next(body));
+  }
+}

@@ -1,0 +1,89 @@
+package io.holdfast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Readers of the manual find what its links promise. */
+class PageLinksTest {
+  private static final Path README = Path.of("README.md");
+  private static final Path MANUAL = Path.of("docs");
+  private static final List<Path> ROOTS = List.of(MANUAL, Path.of("examples"), Path.of("clients"), Path.of("bench"),
+      Path.of("src/test/released"));
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+  private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");
+
+  private static List<Path> pages() throws IOException {
+    List<Path> pages = new ArrayList<>(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("CHANGELOG.md")));
+    for (Path root : ROOTS) {
+      try (Stream<Path> files = Files.walk(root)) {
+        files.filter(file -> file.toString().endsWith(".md") && !file.toString().contains("node_modules"))
+            .forEach(pages::add);
+      }
+    }
+    return pages;
+  }
+
+  private static String withoutPrograms(Path page) throws IOException {
+    return Files.readString(page).replaceAll("(?ms)^ *```.*?^ *```", "");
+  }
+
+  private static List<String> links(Path page) throws IOException {
+    return LINK.matcher(withoutPrograms(page).replaceAll("`[^`\n]*`", "code")).results().map(link -> link.group(1))
+        .filter(link -> !ELSEWHERE.matcher(link).matches()).toList();
+  }
+
+  /** The anchors that a page gets from its headings, as GitHub makes them. */
+  private static Set<String> anchors(Path page) throws IOException {
+    Set<String> anchors = new HashSet<>();
+    HEADING.matcher(withoutPrograms(page)).results().forEach(heading -> {
+      String anchor = heading.group(1).replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1").strip().toLowerCase(Locale.ROOT)
+          .replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
+      for (int i = 1; !anchors.add(i == 1 ? anchor : anchor + "-" + (i - 1)); i++) {
+        assertThat(i).as("headings like '%s' in %s", heading.group(1), page).isLessThan(100);
+      }
+    });
+    return anchors;
+  }
+
+  private static boolean leadsSomewhere(Path page, String link) throws IOException {
+    int anchor = link.indexOf('#');
+    Path target = anchor == 0 ? page : page.resolveSibling(anchor < 0 ? link : link.substring(0, anchor)).normalize();
+    return Files.exists(target)
+        && (anchor < 0 || Files.isRegularFile(target) && anchors(target).contains(link.substring(anchor + 1)));
+  }
+
+  @Test
+  void everyLinkLeadsToAPageAndAHeadingThatExist() throws IOException {
+    int checked = 0;
+    List<String> broken = new ArrayList<>();
+    for (Path page : pages()) {
+      for (String link : links(page)) {
+        checked++;
+        if (!leadsSomewhere(page, link)) {
+          broken.add(page + ": " + link);
+        }
+      }
+    }
+    assertThat(broken).isEmpty();
+    assertThat(checked).as("links").isGreaterThan(300);
+  }
+
+  @Test
+  void theReadmeLeadsToEveryPageOfTheManual() throws IOException {
+    try (Stream<Path> files = Files.list(MANUAL)) {
+      assertThat(links(README)).containsAll(files.map(Path::toString).filter(file -> file.endsWith(".md")).toList());
+    }
+  }
+}

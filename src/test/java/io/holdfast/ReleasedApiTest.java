@@ -1,0 +1,73 @@
+package io.holdfast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiChangeStatus;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import java.io.File;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Programs that were compiled against the API of a released version link against this one. */
+class ReleasedApiTest {
+  private static final Pattern OWN_CLASS = Pattern.compile("io\\.holdfast\\.[\\w.]+");
+
+  static Stream<File> released() {
+    return Stream.of(new File("src/test/released").listFiles(File::isDirectory)).map(each -> new File(each, "api.jar"))
+        .filter(File::exists);
+  }
+
+  @ParameterizedTest
+  @MethodSource("released")
+  void nothingIsRemovedOrChanged(File released, @TempDir File directory) {
+    File present = new File(directory, "present.jar");
+    assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "--create", "--no-compress",
+        "--file", present.getPath(), "-C", "target/classes", "io")).isZero();
+    JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+    options.setAccessModifier(AccessModifier.PROTECTED);
+    options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+    List<JApiClass> api = new JarArchiveComparator(options)
+        .compare(new JApiCmpArchive(released, "released"), new JApiCmpArchive(present, "present")).stream()
+        .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW).toList();
+    Set<String> names = api.stream().map(JApiClass::getFullyQualifiedName).collect(Collectors.toSet());
+    assertThat(names).contains("io.holdfast.client.SharedObjects");
+
+    List<String> broken = new ArrayList<>();
+    for (JApiClass type : api) {
+      String name = type.getFullyQualifiedName();
+      note(broken, name, type);
+      type.getFields().forEach(field -> note(broken, name + "." + field.getName(), field));
+      type.getConstructors().forEach(each -> each.getOldConstructor()
+          .filter(old -> Modifier.isPublic(old.getModifiers()) || Modifier.isProtected(old.getModifiers()))
+          .filter(old -> isApi(old.getSignature(), names))
+          .ifPresent(old -> note(broken, old.getLongName(), each)));
+      type.getMethods().forEach(each -> each.getOldMethod().filter(old -> isApi(old.getSignature(), names))
+          .ifPresent(old -> note(broken, old.getLongName(), each)));
+    }
+    assertThat(broken).isEmpty();
+  }
+
+  /** What takes or returns an internal class is internal, too. */
+  private static boolean isApi(String signature, Set<String> api) {
+    return OWN_CLASS.matcher(signature.replace('/', '.')).results().allMatch(found -> api.contains(found.group()));
+  }
+
+  private static void note(List<String> broken, String name, JApiCompatibility part) {
+    part.getCompatibilityChanges().stream().filter(change -> !change.isBinaryCompatible())
+        .forEach(change -> broken.add(name + ": " + change.getType()));
+  }
+}

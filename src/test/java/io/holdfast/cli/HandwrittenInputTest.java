@@ -1,0 +1,123 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people write for a host is read as they mean it, or refused with all errors at once. */
+class HandwrittenInputTest {
+  @TempDir
+  Path directory;
+
+  private Ended check(String configuration, String... arguments) throws Exception {
+    Files.writeString(directory.resolve("h.json"), configuration);
+    List<String> command = new ArrayList<>(List.of("serve", "--check", "--config", "h.json"));
+    command.addAll(List.of(arguments));
+    return CommandRun.run(directory, Map.of(), command.toArray(String[]::new));
+  }
+
+  @Test
+  void everyErrorIsSaidAtOnceAndNothingStarts() throws Exception {
+    Ended ended = check("""
+        {
+          "brigde": "off", // a typing error
+          "limits": {"objects": 0, "sessions": "many"},
+          "declare": ["jobs", "a = queue", "get({0})=nothing"],
+          "tls": {"key": "k.pem"},
+          "access": {"users": "nobody.json"},
+        }
+        """, "--authkey-file", "nowhere");
+    assertThat(ended.code()).isEqualTo(2);
+    assertThat(ended.err()).hasSize(8).satisfiesExactlyInAnyOrder(
+        line -> assertThat(line).contains("h.json: unknown setting 'brigde'"),
+        line -> assertThat(line).contains("h.json: limits.objects"),
+        line -> assertThat(line).contains("h.json: limits.sessions"),
+        line -> assertThat(line).contains("h.json: declare").contains("'jobs'"),
+        line -> assertThat(line).contains("h.json: declare").contains("no type is called 'nothing'"),
+        line -> assertThat(line).contains("h.json: tls.key").contains("tls.certificate"),
+        line -> assertThat(line).contains("h.json: access.users").contains("nobody.json"),
+        line -> assertThat(line).contains("--authkey-file"));
+    try (var files = Files.list(directory)) {
+      assertThat(files).containsExactly(directory.resolve("h.json"));
+    }
+  }
+
+  @Test
+  void aGoodConfigurationIsSaidToBeGood() throws Exception {
+    Ended ended = check("{\"bridge\": \"127.0.0.1:0\"}");
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.err()).isEmpty();
+    assertThat(directory.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void retiredSettingsAreWarnings() throws Exception {
+    Ended ended = check("""
+        {"http": "127.0.0.1:0", "journal": {"shards": 4}, "access": {"reloadMs": 10}, "cluster": null}
+        """);
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.err()).satisfiesExactly(line -> assertThat(line).contains("http.address"),
+        line -> assertThat(line).contains("journal.shards, access.reloadMs"));
+  }
+
+  @Test
+  void optionsOfVersion01Work() throws Exception {
+    Files.copy(Path.of("cluster.xml"), directory.resolve("cluster.xml"));
+    for (String[] options : new String[][] {{"--cluster", "cluster.xml"},
+        {"--cluster-host", "127.0.0.1", "--cluster"}}) {
+      Ended ended = check("{}", options);
+      assertThat(ended.code()).as("%s", ended).isZero();
+      assertThat(ended.err()).singleElement().asString().contains("--cluster HOST:PORT --cluster-config cluster.xml");
+    }
+    assertThat(check("{\"cluster\": \"cluster.xml\"}").err()).singleElement().asString().contains("h.json: cluster");
+    assertThat(check("{}", "--cluster", "absent.xml").code()).isEqualTo(2);
+    assertThat(CommandRun.run(directory, Map.of(), "journal", "inspect", "--shard", "0").onlyError())
+        .contains("there is no journal");
+    assertThat(CommandRun.run(directory, Map.of(), "journal", "recover", "--shard", "1", "--to", "7").onlyError())
+        .contains("one log");
+  }
+
+  private String key(byte[] content) throws Exception {
+    Path file = Files.write(directory.resolve("key"), content);
+    return new String(AuthKey.read(file, "--authkey-file"), StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void whatAnEditorAddsToAKeyIsNoPartOfIt() throws Exception {
+    for (String text : List.of("a key", "a key\n", "a key\r\n", "a key\n\n\n", "\uFEFFa key\r\n", " a key \t\n")) {
+      assertThat(key(text.getBytes(StandardCharsets.UTF_8))).isEqualTo("a key");
+    }
+    byte[] random = {(byte) 0x80, 7, ' ', '\n'};
+    assertThat(key(random)).isEqualTo(new String(Arrays.copyOf(random, 3), StandardCharsets.ISO_8859_1));
+    assertThatThrownBy(() -> key("\uFEFFa key".getBytes(StandardCharsets.UTF_16LE)))
+        .isInstanceOf(UsageException.class).hasMessageContaining("UTF-16");
+    assertThatThrownBy(() -> key(" \r\n".getBytes(StandardCharsets.UTF_8))).isInstanceOf(UsageException.class)
+        .hasMessageContaining("is empty");
+  }
+
+  @Test
+  void anArgumentIsWhatItLooksLike() {
+    assertThat(ArgumentText.value("{\"n\": 7,}", "ARG")).isEqualTo(DictValue.of("n", 7));
+    assertThat(ArgumentText.value("[todo]", "ARG")).isEqualTo(Value.of("[todo]"));
+    assertThat(ArgumentText.value("5 # five", "ARG")).isEqualTo(Value.of("5 # five"));
+    assertThat(ArgumentText.value("NaN", "ARG")).isEqualTo(Value.of("NaN"));
+    assertThatThrownBy(() -> ArgumentText.value("{\"n\": seven}", "ARG")).isInstanceOf(UsageException.class)
+        .hasMessageContaining("line 1, column ").hasMessageContaining("double quotes");
+    Declaration spaced = Declaration.parse(" jobs = queue , maxsize = 5, kind = lifo", "TYPE", "--declare");
+    assertThat(spaced.name()).isEqualTo("jobs");
+    assertThat(spaced.kind()).isEqualTo("queue");
+    assertThat(spaced.options()).isEqualTo(DictValue.of("maxsize", 5, "kind", "lifo"));
+  }
+}

@@ -1,0 +1,53 @@
+package io.holdfast.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Wait;
+import io.holdfast.types.BarrierOptions;
+import io.holdfast.types.BuiltInTypes;
+import io.holdfast.types.Delivery;
+import io.holdfast.types.QueueOptions;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class TypedOptionsTest {
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  @Test
+  void typedOptionsAndDurationsReachTheObject() {
+    SharedObjects objects = SharedObjects.connect(vertx).await();
+    SharedQueue<String> jobs = objects.queue("jobs", String.class, new QueueOptions().setMaxDeliveries(2)
+        .setKind(SharedQueue.Kind.LIFO).setTtl(Duration.ofHours(1)).setDurable(false));
+    jobs.put("now", Wait.none()).await();
+    jobs.put("later", Wait.none(), Duration.ofMinutes(5)).await();
+    Delivery<String> job = jobs.lease(Duration.ofSeconds(7), Wait.none()).await();
+    assertThat(job.item()).isEqualTo("now");
+    assertThat(job.leaseMs()).isEqualTo(7_000);
+    assertThat(objects.describe("jobs").await().get("options"))
+        .isEqualTo(DictValue.of("maxsize", 0, "kind", "lifo", "max_deliveries", 2, "max_dead_letters", 1_000));
+    assertThat(objects.barrier("one", new BarrierOptions().setParties(1).setTimeout(Duration.ofSeconds(9))).await()
+        .await()).isZero();
+  }
+
+  @Test
+  void everyOperationThatTakesMillisecondsAlsoTakesATime() {
+    assertThat(BuiltInTypes.all().stream().flatMap(type -> type.model().operations().stream())
+        .filter(operation -> operation.parameters().stream().anyMatch(each -> each.name().endsWith("_ms")))
+        .map(OperationModel::method)).isNotEmpty().allMatch(method -> Stream.of(method.getDeclaringClass().getMethods())
+            .anyMatch(other -> other.getName().equals(method.getName())
+                && Stream.of(other.getParameterTypes()).anyMatch(Set.of(Duration.class, Instant.class)::contains)));
+  }
+}

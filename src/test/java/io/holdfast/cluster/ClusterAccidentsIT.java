@@ -1,0 +1,241 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.client.SharedObjects;
+import io.holdfast.durability.SmallDisks;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.types.SharedCounter;
+import io.holdfast.types.SharedDict;
+import io.holdfast.types.SharedLock;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Accidents that the random faults of {@code ClusterFaultsIT} bring about only by chance, one by one. */
+@LongTest
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClusterAccidentsIT {
+  private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
+  private static final long PAUSE_MS = 1_500;
+  private static final long PLANNING_MS = 3_000;
+
+  private final Vertx vertx = Vertx.vertx();
+  private final List<Process> programs = new ArrayList<>();
+  private ClusterOfHosts cluster;
+  private SmallDisks disks;
+  private HostProcess owner;
+  private List<HostProcess> others;
+
+  @BeforeAll
+  void begin(@TempDir Path directory) throws Exception {
+    cluster = new ClusterOfHosts(directory);
+    cluster.add(3, "--expect", "3", "--declare", "first=list", "--declare", "second=list");
+    disks = SmallDisks.mount(cluster.hosts().stream().map(HostProcess::data).toList());
+  }
+
+  @BeforeEach
+  void heal() throws Exception {
+    disks.heal();
+    cluster.startAll();
+    for (HostProcess host : cluster.hosts()) {
+      awaitSpare(host, 1);
+    }
+    owner = cluster.owner();
+    others = cluster.others();
+  }
+
+  @AfterAll
+  void end() throws Exception {
+    programs.forEach(program -> {
+      program.descendants().forEach(ProcessHandle::destroyForcibly);
+      program.destroyForcibly();
+    });
+    cluster.close();
+    disks.close();
+    Calls.await(vertx.close(), "the end of Vert.x");
+  }
+
+  private <T> void until(String what, Supplier<Future<T>> question, Predicate<T> isSo) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    while (!isSo.test(Calls.await(vertx.timer(20).compose(next -> question.get()), what))) {
+      assertThat(System.nanoTime()).as(() -> what + "\n" + cluster.logs()).isLessThan(end);
+    }
+  }
+
+  private void awaitSpare(HostProcess asked, int spare) throws Exception {
+    SharedObjects objects = cluster.connect(vertx, asked);
+    until("the cluster can lose " + spare + " hosts", objects.host()::clusterStatus,
+        status -> status.available() && status.spare() == spare);
+    Calls.await(objects.close(), "the end of a client");
+  }
+
+  /** More than the log has set aside on the disk. */
+  private void writeMuch(HostProcess through) throws Exception {
+    SharedObjects objects = cluster.connect(vertx, through);
+    SharedDict<String, String> texts = objects.dict("texts", String.class, String.class);
+    for (int i = 0; i < 4; i++) {
+      until("a change is accepted", () -> texts.set("long", "x".repeat(300_000)).map(true)
+          .recover(e -> e instanceof Unavailable ? Future.succeededFuture(false) : Future.failedFuture(e)), so -> so);
+    }
+    Calls.await(objects.close(), "the end of a client");
+  }
+
+  @Test
+  void aCallOfAStockClientRunsOnceThoughAllHostsArePaused() throws Exception {
+    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    try (StockPythonClient one = StockPythonClient.start(cluster.placeOf(others.get(0)).python(), "first").get();
+        StockPythonClient two = StockPythonClient.start(cluster.placeOf(others.get(1)).python(), "second").get()) {
+      for (int round = 0; round < ROUNDS; round++) {
+        long before = one.awaitAnswer() + two.awaitAnswer();
+        for (HostProcess host : cluster.hosts()) {
+          host.signal("STOP");
+        }
+        Calls.await(vertx.timer(PAUSE_MS), "the end of the pause");
+        for (HostProcess host : cluster.hosts()) {
+          host.signal("CONT");
+        }
+        assertThat(one.awaitAnswer() + two.awaitAnswer()).isGreaterThan(before);
+      }
+    }
+  }
+
+  @Test
+  void aVoterWithAFullDiskIsNoCopyUntilItHasCaughtUp() throws Exception {
+    assumeTrue(disks.areThere(), "no disk can be mounted");
+    disks.fill(others.get(0).data());
+    writeMuch(owner);
+    awaitSpare(owner, 0);
+    disks.heal();
+    awaitSpare(owner, 1);
+    others.get(1).kill();
+    writeMuch(owner);
+  }
+
+  @Test
+  void aVoterStartsAgainThoughItsDiskWasFullDuringAnElection() throws Exception {
+    assumeTrue(disks.areThere(), "no disk can be mounted");
+    HostProcess full = others.get(0);
+    disks.fill(full.data());
+    owner.kill();
+    owner.start().awaitReady();
+    full.kill();
+    disks.heal();
+    full.start().awaitReady();
+    writeMuch(full);
+  }
+
+  @Test
+  void anOwnerWithAFullDiskHandsOver() throws Exception {
+    assumeTrue(disks.areThere(), "no disk can be mounted");
+    disks.fill(owner.data());
+    writeMuch(others.get(0));
+    assertThat(cluster.owner()).isNotSameAs(owner);
+  }
+
+  @Test
+  void aJobOfFiveProgramsRunsOnceThoughTheOwnerIsKilledAtItsTime() throws Exception {
+    List<SharedObjects> planners = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      planners.add(cluster.connect(vertx, others.get(i % 2), owner, others.get(1 - i % 2)));
+    }
+    SharedCounter runs = planners.get(0).counter("runs");
+    Calls.await(runs.set(0), "the counter");
+    for (int night = 1; night <= ROUNDS; night++) {
+      heal();
+      long timeMs = System.currentTimeMillis() + PLANNING_MS;
+      Calls.await(Future.all(planners.stream().map(each -> each.schedule("plans").at("nightly", timeMs,
+          ObjectCall.of("runs", "add", 1))).toList()), "the plans");
+      long killMs = timeMs + night % 10 * 3 - 3; // before the run, amid it, or after it
+      Calls.await(vertx.timer(Math.max(1, killMs - System.currentTimeMillis())), "the time of the job");
+      owner.kill();
+      until("the job is done", planners.get(0).schedule("plans")::size, jobs -> jobs == 0);
+      assertThat(Calls.await(runs.get(), "the runs")).isEqualTo(night);
+    }
+    Calls.await(Future.all(planners.stream().map(SharedObjects::close).toList()), "the end of the clients");
+  }
+
+  private Process start(String... command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().put("PYTHONPATH", "clients/python" + File.pathSeparator + "examples/employees");
+    builder.environment().put("HOLDFAST_AUTHKEY", HostProcess.KEY);
+    programs.add(builder.start());
+    return programs.get(programs.size() - 1);
+  }
+
+  private static String line(Process program) throws Exception {
+    return CompletableFuture.supplyAsync(() -> program.inputReader().lines().findFirst().orElse("its errors are above"))
+        .get(120, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void workersAndClientsLoseNothingWithTheOwner() throws Exception {
+    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
+    String python = PythonScript.newest().get().program().toString();
+    ClusterOfHosts.Place first = cluster.placeOf(owner);
+    ClusterOfHosts.Place next = cluster.placeOf(others.get(0));
+    SharedObjects objects = cluster.connect(vertx, owner, others.get(1));
+    start(python, "clients/python/holdfast/worker.py", "staff", "--at", next.python(), "--processes", "1");
+    until("the worker is attached", objects.host()::types,
+        types -> types.stream().anyMatch(type -> type.name().equals("Employee")));
+    List<String> employees = new ArrayList<>();
+    for (Optional<String> name : List.of(Optional.of("ann"), Optional.<String>empty())) {
+      employees.add(Calls.await(objects.host().create("Employee", name, DictValue.of("args", List.of("ann", 100))),
+          "an object in the worker").name());
+    }
+    List<Process> clients = new ArrayList<>(List.of(start(python, "src/test/python/owner_is_killed.py",
+        HostProcess.KEY, first.bridge(), next.bridge(), next.python().split(":")[1])));
+    if (start("sh", "-c", "command -v node").waitFor() == 0) {
+      clients.add(start("node", "src/test/node/owner-is-killed.mjs", HostProcess.KEY,
+          first.bridge() + "," + next.bridge()));
+    }
+    SharedLock lock = objects.lock("java-lock");
+    Calls.await(lock.acquire(), "the lock");
+    for (Process client : clients) {
+      assertThat(line(client)).isEqualTo("ready");
+    }
+
+    owner.kill();
+    objects.within(lock, Duration.ofMillis(1)).release();
+    for (Process client : clients) {
+      client.outputWriter().append('\n').close();
+    }
+    for (String employee : employees) {
+      assertThat(Calls.await(objects.call(employee, "raise_salary", 10), employee)).isEqualTo(Value.of(110));
+    }
+    assertThat(Calls.await(objects.lock("java-lock").acquire(), "the lock, for another holder")).isTrue();
+    for (Process client : clients) {
+      assertThat(line(client)).isEqualTo("done");
+    }
+    List<String> check = HostJvm.command();
+    check.addAll(List.of("journal", "check", "--data", owner.data().toString()));
+    assertThat(new ProcessBuilder(check).redirectErrorStream(true).start().inputReader().lines())
+        .anyMatch(line -> line.contains(" objects, ")).noneMatch(line -> line.contains("schema"));
+    Calls.await(objects.close(), "the end of a client");
+  }
+}

@@ -1,0 +1,123 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cli.SourceCode;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.LongTest;
+import io.holdfast.types.SharedCounter;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three hosts are replaced by those of the next version, one after the other, while clients use them. The next version
+ * is this one with a later protocol, and with a counter whose {@code set} writes a fact that this version cannot read.
+ */
+@LongTest
+class RollingUpgradeIT {
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private ClusterOfHosts cluster;
+
+  @BeforeEach
+  void begin() throws Exception {
+    cluster = new ClusterOfHosts(directory);
+    cluster.add(3, "--expect", "3");
+    cluster.startAll();
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    cluster.close();
+    Calls.await(vertx.close(), "the end of Vert.x");
+  }
+
+  private String nextVersion() throws Exception {
+    Path classes = directory.resolve("next-version");
+    change(classes, "io/holdfast/journal/Protocol", "new Protocol(2, 2)", "new Protocol(3, 2)");
+    change(classes, "io/holdfast/types/CounterObject", "permits Became {", """
+        permits Became, WasSet {
+          }
+
+          @io.holdfast.journal.SinceProtocol(3)
+          record WasSet(long value) implements CounterFact {
+        """, "long before = value;\n    commit(new Became(newValue));",
+        "long before = value;\n    commit(new WasSet(newValue));",
+        "value = ((Became) fact).value();",
+        "value = fact instanceof WasSet set ? set.value() : ((Became) fact).value();");
+    return classes.toString();
+  }
+
+  private static void change(Path classes, String name, String... changes) throws Exception {
+    String source = Files.readString(Path.of("src/main/java", name + ".java"));
+    for (int i = 0; i < changes.length; i += 2) {
+      assertThat(source).as("the source of %s; if it has changed, change it in another way", name)
+          .containsOnlyOnce(changes[i]);
+      source = source.replace(changes[i], changes[i + 1]);
+    }
+    SourceCode.compile(classes, name.replace('/', '.'), source);
+  }
+
+  @Test
+  void oneHostAfterTheOtherIsReplacedAndNoCallFails() throws Exception {
+    String next = nextVersion();
+    HostProcess owner = cluster.owner();
+    List<HostProcess> others = cluster.others();
+    SharedObjects objects = cluster.connect(vertx, others.get(0), others.get(1), owner);
+    SharedCounter counter = objects.counter("set-by-both-versions");
+    assertThat(Calls.await(counter.set(1), "a call of this version")).isZero();
+    List<CountingClient> clients = new ArrayList<>();
+    for (HostProcess host : cluster.hosts()) {
+      clients.add(new CountingClient(cluster.connect(vertx, host, owner, others.get(0), others.get(1)), "at-" + host));
+    }
+    for (HostProcess host : List.of(others.get(0), others.get(1), owner)) {
+      for (CountingClient client : clients) {
+        client.awaitAnswer();
+      }
+      host.stop();
+      if (host == owner) { // it may come back as it was
+        cluster.owner();
+        assertThatThrownBy(() -> Calls.await(counter.set(2), "what one host may not be able to read"))
+            .isInstanceOf(Unavailable.class).hasMessageContaining("'holdfast cluster status' lists them");
+        assertThat(Calls.await(counter.get(), "its value")).isEqualTo(1);
+      }
+      host.replaceVersion(next);
+      host.start().awaitReady();
+      if (host == others.get(0)) { // an upgrade can be given up and begun again
+        host.stop();
+        host.replaceVersion("");
+        host.start().awaitReady();
+        host.stop();
+        host.replaceVersion(next);
+        host.start().awaitReady();
+      }
+    }
+    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 3"));
+    assertThat(Calls.await(counter.set(2), "the next version's call")).isEqualTo(1);
+    for (CountingClient client : clients) {
+      client.awaitAnswer();
+      client.close();
+      assertThat(client.mistakes()).isEmpty();
+      assertThat(client.failures()).isEmpty();
+    }
+
+    HostProcess back = cluster.others().get(0);
+    back.stop();
+    back.replaceVersion("");
+    assertThat(back.start().awaitExit()).isNotZero();
+    assertThat(back.log()).as("another host tells it, or it meets an entry first").containsAnyOf(
+        "cannot read them; start this host with that version", "Use the version that wrote it, or a later one");
+    assertThat(Calls.await(counter.get(), "its value at the others")).isEqualTo(2);
+    Calls.await(objects.close(), "the end of the client");
+  }
+}

@@ -1,0 +1,171 @@
+package io.holdfast.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.http.HttpEntrance;
+import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.model.Wait;
+import io.holdfast.types.SharedQueue;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.propagation.ContextPropagators;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.tracing.opentelemetry.OpenTelemetryTracingFactory;
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TracingIT {
+  private static final String KEY = "the key of traced clients";
+  private static final String TRACE = "0123456789abcdef0123456789abcdef";
+  private static final String PARENT = "00-" + TRACE + "-00000000000000aa-01";
+
+  private final InMemorySpanExporter exporter = InMemorySpanExporter.create();
+  private final Vertx vertx = Vertx.builder().withTracer(new OpenTelemetryTracingFactory(OpenTelemetrySdk.builder()
+      .setTracerProvider(SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(exporter)).build())
+      .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance())).build())).build();
+  private Host host;
+  private String bridge;
+  private SharedQueue<String> jobs;
+
+  @BeforeEach
+  void start() {
+    host = Host.start(vertx, new HostOptions()).await();
+    bridge = "127.0.0.1:" + Bridge.start(host, new BridgeOptions(KEY.getBytes(StandardCharsets.UTF_8))
+        .setAddress("127.0.0.1", 0)).await().port();
+    jobs = SharedObjects.connect(vertx, bridge, KEY).await().queue("jobs", String.class);
+    jobs.size().await();
+  }
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  private SpanData span(String name) {
+    Supplier<Optional<SpanData>> found = () -> exporter.getFinishedSpanItems().stream()
+        .filter(span -> span.getName().equals(name)).findFirst();
+    LocalCluster.until(vertx, "the span " + name, Duration.ofSeconds(30), () -> found.get().isPresent()).await();
+    return found.get().get();
+  }
+
+  private static HttpResponse<String> post(int port, String path, String body, String... headers) throws Exception {
+    HttpResponse<String> answer = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build().send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).headers(headers)
+            .POST(HttpRequest.BodyPublishers.ofString(body)).header("Content-Type", "application/json").build(),
+        HttpResponse.BodyHandlers.ofString());
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return answer;
+  }
+
+  private Future<?> send(String parent, String state, String operation, Object... arguments) {
+    return vertx.eventBus().request("holdfast.object.jobs", JsonObject.of("op", operation, "args",
+        JsonArray.of(arguments)), new DeliveryOptions().addHeader("traceparent", parent)
+        .addHeader("tracestate", state));
+  }
+
+  private Map<String, String> traceOfNext() {
+    return jobs.lease(60_000, Wait.none()).compose(job -> jobs.traceOf(job.id())).await();
+  }
+
+  @LongTest
+  @Test
+  void fromAWebHandlerThroughAQueueToAPythonWorkerIsOneTrace(@TempDir Path packages) throws Exception {
+    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
+    PythonScript.Interpreter python = PythonScript.newest().get();
+    assumeTrue(new ProcessBuilder(python.program().toString(), "-m", "pip", "install", "--quiet", "--target",
+        packages.toString(), "opentelemetry-sdk").start().waitFor() == 0, "pip cannot install OpenTelemetry");
+    Router routes = Router.router(vertx);
+    routes.post("/orders").respond(request -> jobs.putNowait("red").map("ordered"));
+    post(vertx.createHttpServer().requestHandler(routes).listen(0, "127.0.0.1").await().actualPort(), "/orders",
+        "", "Accept", "*/*");
+    List<String> worker = PythonScript.run(python, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath()
+        + File.pathSeparator + packages), Path.of("src/test/python/traced_worker.py").toAbsolutePath(), bridge, KEY);
+
+    SpanData client = span("put_nowait");
+    assertThat(client.getParentSpanId()).isEqualTo(span("POST").getSpanId());
+    assertThat(span("queue.put_nowait").getParentSpanId()).isEqualTo(client.getSpanId());
+    assertThat(worker).containsExactly(client.getTraceId(), span("queue.acknowledge").getParentSpanId(),
+        client.getSpanId());
+    assertThat(exporter.getFinishedSpanItems()).extracting(SpanData::getTraceId).containsOnly(client.getTraceId());
+  }
+
+  @Test
+  void aSpanSaysWhereTheCallWaitedAndHasNoData() {
+    assertThatThrownBy(send(PARENT, "", "get", 50)::await).isNotNull();
+    SpanData get = span("queue.get");
+    assertThat(get.getTraceId()).isEqualTo(TRACE);
+    assertThat(get.getAttributes().asMap().keySet()).extracting(AttributeKey::getKey)
+        .contains("holdfast.turn_us", "holdfast.journal_us");
+    assertThat(Long.parseLong(get.getAttributes().get(AttributeKey.stringKey("holdfast.object_us"))))
+        .isGreaterThan(40_000);
+    assertThatThrownBy(send(PARENT, "", "extend", "confidential")::await).isNotNull();
+    assertThat(span("queue.extend").toString()).contains("BadArguments").doesNotContain("confidential");
+  }
+
+  @Test
+  void aBrokenContextFailsNoCallAndAQueueRemembersOnlySoMany() {
+    send("nonsense", "", "put", "a").await();
+    assertThat(traceOfNext()).isEmpty();
+    send(PARENT, "x".repeat(513), "put", "b").await();
+    assertThat(traceOfNext()).isEqualTo(Map.of("traceparent", PARENT));
+    send(PARENT, "", "put", "forgotten").await();
+    send(PARENT, "shop=1", "put_many", Collections.nCopies(10_000, "c")).await();
+    assertThat(traceOfNext()).isEmpty();
+    assertThat(traceOfNext()).isEqualTo(Map.of("traceparent", PARENT, "tracestate", "shop=1"));
+  }
+
+  @Test
+  void callsOverHttpCarryTheirContext() throws Exception {
+    HttpEntrance http = HttpEntrance.start(host, new HttpOptions(KEY.getBytes(StandardCharsets.UTF_8))
+        .setAddress("127.0.0.1", 0)).await();
+    String cookie = post(http.port(), "/api/session", JsonObject.of("op", "once", "token", http.newLink()).encode(),
+        "Accept", "*/*").headers().firstValue("set-cookie").orElseThrow().split(";")[0];
+    post(http.port(), "/api/objects/jobs/size", "[]", "Cookie", cookie, "traceparent", PARENT);
+    assertThat(span("queue.size").getTraceId()).isEqualTo(TRACE);
+  }
+
+  @Test
+  void callsOfNodeCarryTheirContext() throws Exception {
+    assumeTrue(new ProcessBuilder("sh", "-c", "command -v node").start().waitFor() == 0, "node is not installed");
+    assertThat(new ProcessBuilder("node", "--input-type=module", "-e", """
+        import { connect } from './clients/node/index.js';
+        const [at, key, traceparent] = process.argv.slice(1);
+        const holdfast = await connect(at, { key, trace: headers => Object.assign(headers, { traceparent }) });
+        await holdfast.queue('jobs').put('blue');
+        await holdfast.close();
+        """, bridge, KEY, PARENT).redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor()).isZero();
+    assertThat(span("queue.put").getTraceId()).isEqualTo(TRACE);
+  }
+}

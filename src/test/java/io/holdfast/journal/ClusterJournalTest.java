@@ -1,0 +1,267 @@
+package io.holdfast.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.journal.JournalRecord.Made;
+import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.wire.ClusterIdentity;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several voters in one JVM, without hosts around them. */
+class ClusterJournalTest {
+  private static final long DEADLINE_S = 60;
+  private static final long LOOK_EVERY_MS = 10;
+  private static final int DISK_BYTES = 8 << 20;
+  private static final int MANY = 400; // texts of 1,000 bytes: more than Ratis has room for in advance
+
+  private final ClusterIdentity identity = new ClusterIdentity("a secret of some length".getBytes(
+      StandardCharsets.UTF_8));
+  private final ScheduledExecutorService watching = Executors.newSingleThreadScheduledExecutor();
+  private final List<Voter> voters = new ArrayList<>();
+  private final List<Path> disks = new ArrayList<>();
+  private long said;
+
+  @TempDir
+  Path directory;
+
+  private final class Voter {
+    private final MemoryReplica replica = new MemoryReplica();
+    private final Path disk;
+    private final ClusterJournal journal;
+    private volatile boolean measures = true; // whether it knows how much room its disk has
+
+    Voter(Path disk) {
+      this.disk = disk;
+      Path data = disk.resolve("journal");
+      journal = ClusterJournal.open(new JournalOptions(data).setReserveBytes(1_000), new DiskJournal.Surroundings(
+          System::currentTimeMillis, () -> measures ? disk.toFile().getUsableSpace() : Long.MAX_VALUE, Runnable::run,
+          progress -> { }), "127.0.0.1", identity);
+      await(journal.start(replica), "a start");
+      voters.add(this);
+    }
+
+    boolean owns() {
+      return replica.owned && journal.current() != journal;
+    }
+
+    List<String> diary() {
+      synchronized (replica) {
+        Diary diary = replica.diaries.get(1L);
+        return diary == null ? List.of() : List.copyOf(diary.said);
+      }
+    }
+  }
+
+  private void start(int count) throws IOException {
+    while (voters.size() < count) {
+      new Voter(Files.createDirectory(directory.resolve("disk-" + voters.size())));
+    }
+    List<String> ids = voters.stream().map(voter -> voter.journal.id()).toList();
+    Future.all(voters.stream().map(voter -> voter.journal.begin("the cluster", ids)).toList());
+    append(new Made("ann", 1, "diary", Records.made("ann", 1).options()));
+  }
+
+  /** A disk of its own, which a test can fill. */
+  private Path smallDisk() throws Exception {
+    Path disk = Files.createDirectory(directory.resolve("small-" + disks.size()));
+    assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + DISK_BYTES, "none", disk.toString()),
+        "this test needs Linux and the right to mount a disk");
+    disks.add(disk);
+    return disk;
+  }
+
+  private static boolean run(String... command) throws Exception {
+    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start()
+        .waitFor() == 0;
+  }
+
+  /** To the last byte. */
+  private static Path fill(Path disk) throws IOException {
+    Path filler = disk.resolve("filler");
+    try (OutputStream out = Files.newOutputStream(filler)) {
+      while (true) {
+        out.write(new byte[4096]);
+      }
+    } catch (IOException full) {
+      assertThat(disk.toFile().getUsableSpace()).isZero();
+    }
+    return filler;
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    for (Voter voter : voters) {
+      await(voter.journal.close(), "the end of a voter");
+    }
+    for (Path disk : disks) {
+      run("umount", "-l", disk.toString());
+    }
+    watching.shutdownNow();
+  }
+
+  private static <T> T await(Future<T> future, String what) {
+    try {
+      return future.toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
+    } catch (Exception e) {
+      throw new AssertionError("waited in vain for " + what, e);
+    }
+  }
+
+  private void await(String what, BooleanSupplier condition) {
+    CompletableFuture<Void> come = new CompletableFuture<>();
+    var looks = watching.scheduleWithFixedDelay(() -> {
+      if (condition.getAsBoolean()) {
+        come.complete(null);
+      }
+    }, 0, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+    await(Future.fromCompletionStage(come), what);
+    looks.cancel(false);
+  }
+
+  private Voter owner() {
+    await("an owner", () -> voters.stream().anyMatch(Voter::owns));
+    return voters.stream().filter(Voter::owns).findFirst().orElseThrow();
+  }
+
+  /** At whichever voter owns the log, again if that changes. */
+  private void append(JournalRecord record) {
+    CompletableFuture<Void> stored = new CompletableFuture<>();
+    while (!stored.isDone()) {
+      Future<Void> attempt = owner().journal.current().append(record, Runnable::run);
+      if (attempt.toCompletionStage().toCompletableFuture().handle((done, failure) -> failure == null)
+          .orTimeout(DEADLINE_S, TimeUnit.SECONDS).join()) {
+        stored.complete(null);
+      }
+    }
+  }
+
+  private void say(int many) {
+    for (int i = 0; i < many; i++) {
+      said++;
+      append(Records.said("ann", 1, said, "w".repeat(1_000) + said));
+    }
+  }
+
+  private void awaitCopy(Voter voter) {
+    await("a complete copy", () -> !voter.owns() && voter.diary().size() == said);
+    assertThat(voter.diary()).isEqualTo(IntStream.rangeClosed(1, (int) said).mapToObj(i -> "w".repeat(1_000) + i)
+        .toList());
+  }
+
+  @Test
+  void aVoterWhoseDiskWasFullCompletesItsCopyByItself() throws Exception {
+    Voter small = new Voter(smallDisk());
+    start(3);
+    if (small.owns()) {
+      Voter next = voters.get(1);
+      await(small.journal.handOver(next.journal.id()), "a hand-over");
+    }
+    say(1);
+    awaitCopy(small);
+    Path filler = fill(small.disk);
+    say(MANY);
+    await("the problem", () -> small.journal.problem().filter(why -> why.contains("failed")).isPresent());
+    assertThat(small.diary()).hasSizeLessThan((int) said);
+    Files.delete(filler);
+    await("the end of the problem", () -> small.journal.problem().isEmpty());
+    awaitCopy(small);
+    Voter other = voters.stream().filter(voter -> voter != small && !voter.owns()).findFirst().orElseThrow();
+    voters.remove(other);
+    await(other.journal.close(), "the end of the other copy");
+    say(1); // which takes two voters
+    awaitCopy(small);
+  }
+
+  @Test
+  void aVoterThatCannotReadAnEntrySaysSoAndCanBeStopped() throws Exception {
+    start(3);
+    say(1);
+    Voter owner = owner();
+    List<Voter> earlier = voters.stream().filter(voter -> voter != owner).toList();
+    owner.journal.raise(Protocol.OWN.latest() + 1);
+    say(1);
+    await("the problem", () -> earlier.stream().anyMatch(voter -> voter.journal.problem()
+        .filter(why -> why.contains("Use the version that wrote it")).isPresent()));
+    assertThat(earlier).noneMatch(Voter::owns);
+  }
+
+  private Voter ownerWithSmallDisk() throws Exception {
+    Voter small = new Voter(smallDisk());
+    start(3);
+    if (!small.owns()) {
+      await(owner().journal.handOver(small.journal.id()), "a hand-over");
+      await("the next owner", small::owns);
+    }
+    say(1);
+    return small;
+  }
+
+  @Test
+  void anOwnerWhoseDiskIsFullAnswersReadsAndHandsOver() throws Exception {
+    Voter small = ownerWithSmallDisk();
+    Path filler = fill(small.disk);
+    await("the problem", () -> small.journal.problem().equals(Optional.of("its disk is full")));
+    Journal owner = small.journal.current();
+    Future<Void> waiting = owner.append(Records.said("ann", 1, said + 1, "no room"), Runnable::run);
+    long term = small.journal.endLease();
+    await(owner.confirmRead(), "a read that overtakes");
+    assertThat(waiting.isComplete()).isFalse();
+    String next = voters.get(1).journal.id();
+    voters.forEach(voter -> voter.journal.allow(next, term)); // the full disk cannot keep another vote
+    await(small.journal.handOver(next), "a hand-over");
+    assertThat(waiting.toCompletionStage().toCompletableFuture()).failsWithin(Duration.ofSeconds(DEADLINE_S))
+        .withThrowableThat().withCauseInstanceOf(Unavailable.class);
+    say(1);
+    Files.delete(filler);
+    awaitCopy(small);
+  }
+
+  @Test
+  void anOwnerWhoseDiskFailsIsReplaced() throws Exception {
+    Voter small = ownerWithSmallDisk();
+    small.measures = false;
+    Path filler = fill(small.disk);
+    Future<Void> lost = small.journal.current().append(Records.said("ann", 1, said + 1, "w".repeat(500_000)),
+        Runnable::run);
+    await("another owner", () -> voters.stream().anyMatch(voter -> voter != small && voter.owns()));
+    assertThat(lost.toCompletionStage().toCompletableFuture()).failsWithin(Duration.ofSeconds(DEADLINE_S))
+        .withThrowableThat().withCauseInstanceOf(Unknown.class);
+    Files.delete(filler);
+    await("the end of the problem", () -> small.journal.problem().isEmpty());
+  }
+
+  @Test
+  void fiveVotersHandTheLogOverToWhomTheOwnerChooses() throws Exception {
+    start(5);
+    for (int i = 0; i < 5; i++) {
+      Voter owner = owner();
+      say(1);
+      Voter next = voters.get((voters.indexOf(owner) + 1) % 5);
+      long term = owner.journal.endLease();
+      voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
+      await(owner.journal.handOver(next.journal.id()), "hand-over " + i);
+      await("the next owner", next::owns);
+    }
+  }
+}

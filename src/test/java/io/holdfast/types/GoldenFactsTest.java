@@ -1,0 +1,61 @@
+package io.holdfast.types;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.journal.FactCodec;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.SharedObject;
+import io.holdfast.types.SharedSchedule.Missed;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Facts that came after the journal of {@code GoldenJournalTest} are read as they were written, for ever. {@code
+ * HOLDFAST_UPDATE=true} writes the file anew, which breaks the promise for lines that were there.
+ */
+class GoldenFactsTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/golden/facts.txt");
+
+  private static Map<Class<? extends SharedObject<?>>, List<Object>> facts() {
+    ObjectCall call = ObjectCall.of("jobs", "put", "report");
+    Map<Class<? extends SharedObject<?>>, List<Object>> facts = new LinkedHashMap<>();
+    facts.put(LimiterObject.class, List.of(new LimiterObject.Taken(1, 2), new LimiterObject.Returned(1)));
+    facts.put(QueueObject.class, List.of(new QueueFact.Named(7, "invoice-7", 1_000), new QueueFact.KeyFreed("a"),
+        new QueueFact.KeyKept("a", 1_000), new QueueFact.NamedDead(1, "a", 0)));
+    facts.put(ScheduleObject.class, List.of(
+        new ScheduleFact.Planned("nightly", call, Optional.empty(), Optional.of("0 2 * * *"), Optional.of("UTC"),
+            Missed.SKIP, 1_800_000_000_000L),
+        new ScheduleFact.Planned("tick", call, Optional.of(500L), Optional.empty(), Optional.empty(), Missed.ALL, 1),
+        new ScheduleFact.Removed("tick"), new ScheduleFact.Began("nightly", 1, 2), new ScheduleFact.Skipped("tick", 3),
+        new ScheduleFact.Ended(1, Optional.empty()), new ScheduleFact.Ended(2, Optional.of("Denied: no")),
+        new ScheduleFact.Connected("session"), new ScheduleFact.Counted(9),
+        new ScheduleFact.Progress("nightly", 2, 1, 1, 1, Optional.empty()),
+        new ScheduleFact.Running(1, "nightly", call)));
+    return facts;
+  }
+
+  @Test
+  void factsAreWrittenAndReadAsEver() throws IOException {
+    List<String> lines = new ArrayList<>();
+    facts().forEach((type, facts) -> {
+      FactCodec codec = ObjectType.of(type).facts();
+      for (Object fact : facts) {
+        lines.add(new String(codec.encode(fact), StandardCharsets.UTF_8));
+        assertThat(codec.decode(codec.encode(fact))).isEqualTo(fact);
+      }
+    });
+    if ("true".equals(System.getenv("HOLDFAST_UPDATE"))) {
+      Files.write(GOLDEN, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));
+  }
+}

@@ -1,0 +1,154 @@
+package io.holdfast.types;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.kit.KitCall;
+import io.holdfast.kit.ObjectKit;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.SharedObject;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a client has not received returns to its place when the session ends, also after a restart. */
+class UnreadAnswersTest {
+  private ObjectKit kit;
+  private long calls;
+
+  @AfterEach
+  void theStateIsWhatTheFactsSay() {
+    kit.verify();
+  }
+
+  private void object(Class<? extends SharedObject<?>> type, Object... options) {
+    kit = ObjectKit.of(type, options);
+  }
+
+  /** A call of a client that confirms answers, and has confirmed none. */
+  private KitCall take(String operation, Object... arguments) {
+    return kit.request(operation, arguments).as("taker", "").numbered(++calls, 1).confirming().send();
+  }
+
+  private void received(long call) {
+    kit.request(ObjectRuntime.RECEIVED, call).as("taker", "").send().result();
+  }
+
+  private Value ask(String operation, Object... arguments) {
+    return kit.callAnonymously(operation, arguments).result();
+  }
+
+  @Test
+  void itemsOfAQueueReturnInTheirOrder() {
+    object(QueueObject.class);
+    ask("put_many", Value.list(Value.of("a"), Value.of("b"), Value.of("c"), Value.of("d"), Value.of("e")));
+    assertThat(take("get").isToConfirm()).isTrue();
+    take("get_many", 2);
+    kit.call("other", "", "get").result();
+    kit.endSession("taker");
+    assertThat(ask("peek_many")).isEqualTo(Value.list(Value.of("a"), Value.of("b"), Value.of("c"), Value.of("e")));
+  }
+
+  @Test
+  void whatWasReceivedIsGone() {
+    object(QueueObject.class);
+    ask("put_many", Value.list(Value.of("a"), Value.of("b"), Value.of("c")));
+    take("get");
+    take("get");
+    take("get");
+    received(2);
+    kit.answersRead("taker", 2);
+    kit.endSession("taker");
+    assertThat(ask("peek_many")).isEqualTo(Value.list(Value.of("c")));
+  }
+
+  @Test
+  void aCallWithAHigherFloorConfirmsToo() {
+    object(QueueObject.class);
+    ask("put", "a");
+    take("get");
+    kit.request("get").as("taker", "").numbered(2, 2).confirming().send();
+    kit.endSession("taker");
+    assertThat(ask("size")).isEqualTo(Value.of(0));
+  }
+
+  @Test
+  void aClientThatDoesNotConfirmIsTrustedToHaveReceivedEverything() {
+    object(QueueObject.class);
+    ask("put", "a");
+    assertThat(kit.request("get").as("taker", "").numbered(1, 1).send().isToConfirm()).isFalse();
+    kit.endSession("taker");
+    assertThat(ask("size")).isEqualTo(Value.of(0));
+  }
+
+  @Test
+  void onlyAnswersThatContainSomethingRemovedAreToBeConfirmed() {
+    object(QueueObject.class);
+    assertThat(take("put", "a").isToConfirm()).isFalse();
+    assertThat(take("size").isToConfirm()).isFalse();
+    KitCall waiting = take("get");
+    assertThat(waiting.isToConfirm()).isTrue();
+    KitCall later = take("get");
+    ask("put", "b");
+    assertThat(later.isToConfirm()).isTrue();
+    assertThat(kit.request("get").as("taker", "").numbered(4, 1).confirming().send().isToConfirm())
+        .as("a repeat gets the same answer").isTrue();
+  }
+
+  @Test
+  void aWaitingCallerGetsWhatReturns() {
+    object(QueueObject.class);
+    ask("put", "a");
+    take("get");
+    KitCall next = kit.callAnonymously("get");
+    kit.endSession("taker");
+    assertThat(next.result()).isEqualTo(Value.of("a"));
+  }
+
+  @Test
+  void whatABatchTookReturnsToo() {
+    object(QueueObject.class);
+    ask("put_many", Value.list(Value.of("a"), Value.of("b"), Value.of("c")));
+    KitCall batch = take("batch", List.of(Map.of("op", "get"), Map.of("op", "put", "args", List.of("d")),
+        Map.of("op", "get")));
+    assertThat(batch.isToConfirm()).isTrue();
+    kit.endSession("taker");
+    assertThat(ask("peek_many")).isEqualTo(Value.from(List.of("a", "b", "c", "d")));
+  }
+
+  @Test
+  void whatIsPoppedFromCollectionsReturns() {
+    object(ListObject.class);
+    ask("extend", Value.list(Value.of(1), Value.of(2), Value.of(3)));
+    take("pop", 0);
+    take("pop", 0);
+    kit.endSession("taker");
+    assertThat(ask("copy")).isEqualTo(Value.list(Value.of(1), Value.of(2), Value.of(3)));
+    kit.verify();
+
+    object(DictObject.class);
+    ask("set", "a", 1);
+    ask("set", "b", 2);
+    take("pop", "a");
+    take("popitem");
+    ask("set", "b", 3);
+    kit.endSession("taker");
+    assertThat(ask("get_item", "a")).isEqualTo(Value.of(1));
+    assertThat(ask("get_item", "b")).as("somebody has set it since").isEqualTo(Value.of(3));
+    kit.verify();
+
+    object(SetObject.class);
+    ask("add", "a");
+    take("pop");
+    kit.endSession("taker");
+    assertThat(ask("contains", "a")).isEqualTo(Value.of(true));
+    kit.verify();
+
+    object(ArrayObject.class, "typecode", "i");
+    ask("extend", Value.list(Value.of(1), Value.of(2)));
+    take("pop", 0);
+    kit.endSession("taker");
+    assertThat(ask("tolist")).isEqualTo(Value.list(Value.of(1), Value.of(2)));
+  }
+}
