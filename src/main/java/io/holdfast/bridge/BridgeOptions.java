@@ -2,12 +2,14 @@ package io.holdfast.bridge;
 
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.value.Keys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.bridge.PermittedOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,14 +56,24 @@ public final class BridgeOptions {
   /**
    * The defaults.
    *
-   * @param key the shared key; a client proves that it has the same
+   * @param key the shared key; a client proves that it has the same.
+   *     White space around a line of text is no part of it
    */
   public BridgeOptions(byte[] key) {
-    if (key.length == 0) {
+    this.key = Keys.of(key);
+    if (this.key.length == 0) {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
-    this.key = key.clone();
     net = VanishedPeers.notice(new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true));
+  }
+
+  /**
+   * The defaults, with the key in a file, as {@code holdfast serve} reads it. Blocks.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read
+   */
+  public BridgeOptions(Path keyFile) {
+    this(Keys.read(keyFile));
   }
 
   /** A copy of other options. */

@@ -1,9 +1,8 @@
 package io.holdfast.cli;
 
+import io.holdfast.value.Keys;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -20,12 +18,15 @@ import java.util.HexFormat;
  *
  * @param origin the file or variable, for messages
  * @param made whether this start generated the key
+ * @param asGiven with the white space that a variable has around it
  */
-record AuthKey(byte[] bytes, String origin, boolean made) {
+record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
   static final String VARIABLE = "HOLDFAST_AUTHKEY";
-  private static final int MAX_BYTES = 4096;
   private static final int MADE_BYTES = 32;
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  AuthKey(byte[] bytes, String origin, boolean made) {
+    this(bytes, origin, made, bytes);
+  }
 
   /** The key of a host. Generates one in the data directory if there is none. */
   static AuthKey ofHost(Terminal terminal, String file, String fileSource, Path data) {
@@ -87,12 +88,13 @@ record AuthKey(byte[] bytes, String origin, boolean made) {
     if (variable == null) {
       return null;
     }
-    byte[] key = variable.getBytes(StandardCharsets.UTF_8);
-    if (key.length == 0 || key.length > MAX_BYTES) {
-      throw new UsageException(VARIABLE + ": the key has " + key.length + " bytes; use 1 to " + MAX_BYTES
+    byte[] asGiven = variable.getBytes(StandardCharsets.UTF_8);
+    byte[] key = Keys.of(asGiven);
+    if (key.length == 0 || key.length > Keys.MAX_BYTES) {
+      throw new UsageException(VARIABLE + ": the key has " + key.length + " bytes; use 1 to " + Keys.MAX_BYTES
           + " bytes, or unset the variable");
     }
-    return new AuthKey(key, VARIABLE, false);
+    return new AuthKey(key, VARIABLE, false, asGiven);
   }
 
   /** Checks the key that a host would have, without generating one. */
@@ -103,52 +105,16 @@ record AuthKey(byte[] bytes, String origin, boolean made) {
     }
   }
 
-  /**
-   * The content of a file with a key. A byte order mark and white space around the key do not belong to it: editors
-   * add them.
-   */
+  /** The key in a file, by the rule of {@link Keys}. */
   static byte[] read(Path file, String source) {
-    byte[] content;
-    try (InputStream in = Files.newInputStream(file)) {
-      content = in.readNBytes(MAX_BYTES * 2);
-    } catch (IOException e) {
-      throw new UsageException(source + ": cannot read the key file '" + file + "': " + reason(e)
-          + "; give the file that holds the key");
-    }
-    byte[] key = trimmed(content);
-    String problem = key.length == 0 ? "is empty"
-        : key.length > MAX_BYTES ? "has more than " + MAX_BYTES + " bytes"
-        : isWide(content) ? "is saved as UTF-16, so clients would read another key; save it as UTF-8"
-        : null;
-    if (problem != null) {
-      throw new UsageException(source + ": the key file '" + file + "' " + problem + "; a key has 1 to " + MAX_BYTES
-          + " bytes");
-    }
-    return key;
-  }
-
-  /** Random bytes are a key, too. They may end like white space, so only one newline behind them is removed. */
-  private static byte[] trimmed(byte[] content) {
     try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-      String key = (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).strip();
-      if (key.chars().noneMatch(Character::isISOControl)) {
-        return key.getBytes(StandardCharsets.UTF_8);
-      }
-    } catch (CharacterCodingException noText) {
-      // random bytes
+      return Keys.read(file);
+    } catch (UncheckedIOException e) {
+      throw new UsageException(source + ": cannot read the key file '" + file + "': " + reason(e.getCause())
+          + "; give the file that holds the key");
+    } catch (IllegalArgumentException unusable) {
+      throw new UsageException(source + ": " + unusable.getMessage());
     }
-    int length = content.length;
-    if (length > 0 && content[length - 1] == '\n') {
-      length -= length > 1 && content[length - 2] == '\r' ? 2 : 1;
-    }
-    return Arrays.copyOf(content, length);
-  }
-
-  /** Whether it begins with the byte order mark of UTF-16, and then a character that every language has. */
-  private static boolean isWide(byte[] content) {
-    return content.length >= 4 && (content[0] == (byte) 0xFF && content[1] == (byte) 0xFE && content[3] == 0
-        || content[0] == (byte) 0xFE && content[1] == (byte) 0xFF && content[2] == 0);
   }
 
   /** Why a file could not be read or written, in few words. */

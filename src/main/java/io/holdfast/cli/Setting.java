@@ -61,7 +61,7 @@ enum Setting {
   CLUSTER_NAME("cluster.name", SettingKind.text(), ClusterOptions.DEFAULT_NAME,
       "The name of the cluster. Hosts with another name are refused."),
   CLUSTER_SECRET("cluster.secretFile", SettingKind.optionalText(), null,
-      "The file with the secret that all hosts of the cluster share, of at least 16 bytes. One newline at its end is "
+      "The file with the secret that all hosts of the cluster share, of at least 16 bytes. White space around it is "
           + "ignored."),
   CLUSTER_CONFIG("cluster.configFile", SettingKind.optionalText(), null,
       "A Hazelcast configuration, for networks where hosts find each other in another way, such as Kubernetes. Null: "

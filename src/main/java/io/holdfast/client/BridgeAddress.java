@@ -1,13 +1,11 @@
 package io.holdfast.client;
 
-import java.io.IOException;
+import io.holdfast.value.Keys;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,12 +58,10 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
   }
 
   /**
-   * A key whose bytes never appear in a log. Line ends and a byte order mark around it are not part of it: they come
-   * from the file that it was in.
+   * A key whose bytes never appear in a log. If it is a line of text, white space and a byte order mark around it are
+   * not part of it: they come from the file that it was in.
    */
   public static final class Key {
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
-
     private final byte[] given;
     private final byte[] bytes;
 
@@ -78,20 +74,12 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
     }
 
     private static Key of(byte[] key) {
-      byte[] given = Objects.requireNonNull(key, "'key' is null").clone();
-      int from = Arrays.mismatch(given, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length ? BYTE_ORDER_MARK.length : 0;
-      int to = given.length;
-      while (from < to && isLineEnd(given[from])) {
-        from++;
-      }
-      while (from < to && isLineEnd(given[to - 1])) {
-        to--;
-      }
-      return new Key(given, Arrays.copyOfRange(given, from, to));
+      byte[] bytes = Keys.of(key);
+      return new Key(key.clone(), bytes);
     }
 
-    private static boolean isLineEnd(byte character) {
-      return character == '\n' || character == '\r';
+    private static Key ofContent(byte[] content) {
+      return new Key(content, Keys.ofContent(content));
     }
 
     byte[] bytes() {
@@ -121,7 +109,11 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
 
   /** An address without TLS, with the default lease. */
   public static BridgeAddress of(String host, int port, byte[] key) {
-    return new BridgeAddress(host, port, Key.of(key), DEFAULT_LEASE_MS, Optional.empty(), Optional.empty(),
+    return of(host, port, Key.of(key));
+  }
+
+  private static BridgeAddress of(String host, int port, Key key) {
+    return new BridgeAddress(host, port, key, DEFAULT_LEASE_MS, Optional.empty(), Optional.empty(),
         Optional.empty(), ProgramName.ofProcess(), List.of());
   }
 
@@ -134,11 +126,13 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
    * @throws IllegalArgumentException when the address has another form, or the key is empty
    */
   public static BridgeAddress of(String address, String key) {
+    return of(address, Key.ofContent(Objects.requireNonNull(key, "'key' is null").getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static BridgeAddress of(String address, Key key) {
     Objects.requireNonNull(address, "'address' is null");
-    Objects.requireNonNull(key, "'key' is null");
     List<Other> hosts = Stream.of(address.split(",", -1)).map(each -> parse(each.strip())).toList();
-    return of(hosts.get(0).host, hosts.get(0).port, key.getBytes(StandardCharsets.UTF_8))
-        .withOthers(hosts.subList(1, hosts.size()));
+    return of(hosts.get(0).host, hosts.get(0).port, key).withOthers(hosts.subList(1, hosts.size()));
   }
 
   /**
@@ -147,11 +141,7 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
    * @throws UncheckedIOException when it cannot be read
    */
   public static BridgeAddress of(String address, Path keyFile) {
-    try {
-      return of(address, Files.readString(keyFile));
-    } catch (IOException e) {
-      throw new UncheckedIOException("the key file '" + keyFile + "' cannot be read: " + e, e);
-    }
+    return of(address, Key.ofContent(Keys.content(keyFile)));
   }
 
   private static Other parse(String address) {

@@ -1,10 +1,12 @@
 package io.holdfast.host;
 
+import io.holdfast.value.Keys;
 import io.holdfast.wire.ClusterIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -33,12 +35,22 @@ public final class ClusterOptions {
    *
    * @param host an address of this machine, such as 127.0.0.1
    * @param port where nodes find each other; 0 for any free port. The event bus listens at another free port
-   * @param secret proves that this node belongs to the cluster; at least 16 bytes, the same at every node
+   * @param secret proves that this node belongs to the cluster; at least 16 bytes, the same at every node. White
+   *     space around a line of text is no part of it
    */
   public ClusterOptions(String host, int port, byte[] secret) {
     this.host = host;
     this.port = port;
-    identity = new ClusterIdentity(secret);
+    identity = new ClusterIdentity(Keys.of(Objects.requireNonNull(secret, "'secret' is null")));
+  }
+
+  /**
+   * The same with the secret in a file, as {@code holdfast serve} reads it. Blocks.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read
+   */
+  public ClusterOptions(String host, int port, Path secretFile) {
+    this(host, port, Keys.read(secretFile));
   }
 
   /** A copy of other options. */

@@ -3,6 +3,7 @@ package io.holdfast.http;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.value.Keys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -11,7 +12,9 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.tracing.TracingPolicy;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,18 +58,28 @@ public final class HttpOptions {
   /**
    * The defaults.
    *
-   * @param key the shared key; a browser proves that its user knows it
+   * @param key the shared key; a browser proves that its user knows it.
+   *     White space around a line of text is no part of it
    */
   public HttpOptions(byte[] key) {
-    if (key.length == 0) {
+    this.key = Keys.of(key);
+    if (this.key.length == 0) {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
-    this.key = key.clone();
     // A name may have 255 characters, and each up to 9 bytes in an address. Only TLS can say that HTTP/2 is wanted.
     server = new HttpServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setMaxInitialLineLength(8 << 10)
         .setTracingPolicy(TracingPolicy.IGNORE) // calls have spans of their own, and health checks need none
         .setMaxHeaderSize(16 << 10).setHttp2ClearTextEnabled(false).setUseAlpn(true);
     VanishedPeers.notice(server);
+  }
+
+  /**
+   * The defaults, with the key in a file, as {@code holdfast serve} reads it. Blocks.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read
+   */
+  public HttpOptions(Path keyFile) {
+    this(Keys.read(keyFile));
   }
 
   /** A copy of other options. */
@@ -128,8 +141,13 @@ public final class HttpOptions {
    * @throws IllegalArgumentException if it is not such an address
    */
   public HttpOptions setBehindProxy(String origin) {
-    URI uri = URI.create(origin);
-    if (uri.getHost() == null || !"https".equals(uri.getScheme()) && !"http".equals(uri.getScheme())
+    URI uri;
+    try {
+      uri = new URI(origin);
+    } catch (URISyntaxException malformed) {
+      uri = null;
+    }
+    if (uri == null || uri.getHost() == null || !"https".equals(uri.getScheme()) && !"http".equals(uri.getScheme())
         || !uri.getRawPath().isEmpty() || uri.getRawQuery() != null || uri.getRawFragment() != null) {
       throw new IllegalArgumentException("'" + origin + "' is not the beginning of a web address; give one like "
           + "https://holdfast.example.com, without a path");

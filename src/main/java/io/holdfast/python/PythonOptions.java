@@ -1,5 +1,8 @@
 package io.holdfast.python;
 
+import io.holdfast.value.Keys;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -27,6 +30,7 @@ public final class PythonOptions {
   private static final int MOST_MESSAGE_BYTES = 240 << 20;
 
   final byte[] key;
+  final byte[] given; // with what is around it: a stock client uses its bytes as they are
   String host = "127.0.0.1";
   int port = DEFAULT_PORT;
   boolean md5 = true;
@@ -41,18 +45,30 @@ public final class PythonOptions {
   /**
    * The defaults.
    *
-   * @param key the authkey of the clients, at least one byte
+   * @param key the authkey of the clients, at least one byte.
+   *     White space around a line of text is no part of it
    */
   public PythonOptions(byte[] key) {
-    if (key.length == 0) {
+    this.key = Keys.of(key);
+    if (this.key.length == 0) {
       throw new IllegalArgumentException("the authkey is empty; use 32 random bytes");
     }
-    this.key = key.clone();
+    given = key.clone();
+  }
+
+  /**
+   * The defaults, with the key in a file, as {@code holdfast serve} reads it. Blocks.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read
+   */
+  public PythonOptions(Path keyFile) {
+    this(Keys.read(keyFile));
   }
 
   /** A copy of other options. */
   public PythonOptions(PythonOptions other) {
     key = other.key;
+    given = other.given;
     host = other.host;
     port = other.port;
     md5 = other.md5;
@@ -121,10 +137,20 @@ public final class PythonOptions {
     return this;
   }
 
+  /** As {@link #setHandshakeMs}. */
+  public PythonOptions setHandshake(Duration time) {
+    return setHandshakeMs(time.toMillis());
+  }
+
   /** Sets how long a client may read nothing of its answer before it is disconnected; default 30 s. */
   public PythonOptions setStallMs(long ms) {
     stallMs = positive("stallMs", ms);
     return this;
+  }
+
+  /** As {@link #setStallMs}. */
+  public PythonOptions setStall(Duration time) {
+    return setStallMs(time.toMillis());
   }
 
   /**
@@ -134,6 +160,11 @@ public final class PythonOptions {
   public PythonOptions setGraceMs(long ms) {
     graceMs = positive("limits.python.graceMs", ms);
     return this;
+  }
+
+  /** As {@link #setGraceMs}. */
+  public PythonOptions setGrace(Duration time) {
+    return setGraceMs(time.toMillis());
   }
 
   private static long positive(String name, long value) {

@@ -31,7 +31,8 @@ public final class MutualChallenge {
   private static final Map<String, String> ALGORITHMS = Map.of("md5", "HmacMD5", "sha256", "HmacSHA256", "sha384",
       "HmacSHA384", "sha3_256", "HmacSHA3-256", "sha3_384", "HmacSHA3-384");
 
-  private final byte[] key;
+  private byte[] key;
+  private byte[] otherKey; // null if there is none
   private final boolean md5;
   private final byte[] ours;
   private boolean legacy;
@@ -46,6 +47,12 @@ public final class MutualChallenge {
     ours = joined(OUR_DIGEST, nonce);
   }
 
+  /** Accepts a proof of this key, too, and then proves the same. */
+  public MutualChallenge orKey(byte[] other) {
+    otherKey = Arrays.equals(key, other) ? null : other;
+    return this;
+  }
+
   private static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
@@ -57,6 +64,15 @@ public final class MutualChallenge {
 
   /** Whether the answer to our challenge proves that the other side has the key. */
   public boolean proves(byte[] answer) {
+    boolean proved = provesKey(answer);
+    if (proved || otherKey == null) {
+      return proved;
+    }
+    key = otherKey;
+    return provesKey(answer);
+  }
+
+  private boolean provesKey(byte[] answer) {
     if (answer.length == LEGACY_PROOF) {
       legacy = true;
       return MessageDigest.isEqual(hmac("HmacMD5", ours), answer) && md5;

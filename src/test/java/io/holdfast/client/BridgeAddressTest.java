@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BridgeAddressTest {
   @Test
@@ -30,12 +32,20 @@ class BridgeAddressTest {
 
   @Test
   void lineEndsAndAByteOrderMarkAroundAKeyAreNotPartOfIt() {
-    for (String given : List.of("k\ney", "k\ney\n", "\ufeffk\ney\r\n", "\r\n\nk\ney\n\n")) {
+    for (String given : List.of("k ey", "k ey\n", "\ufeffk ey\r\n", "\r\n\n k ey\t\n\n")) {
       BridgeAddress.Key key = BridgeAddress.of("one", given).key();
-      assertThat(key.bytes()).asString(StandardCharsets.UTF_8).isEqualTo("k\ney");
+      assertThat(key.bytes()).asString(StandardCharsets.UTF_8).isEqualTo("k ey");
       assertThat(key.asGiven().map(BridgeAddress.Key::bytes).orElse(key.bytes())).asString(StandardCharsets.UTF_8)
           .isEqualTo(given);
     }
+  }
+
+  @Test
+  void randomBytesAreAKeyAsTheyAreAlsoInAFile(@TempDir Path directory) throws Exception {
+    byte[] random = {'\n', (byte) 0x80, 7, '\r'};
+    assertThat(BridgeAddress.of("one", 1, random).key().bytes()).isEqualTo(random);
+    assertThat(BridgeAddress.of("one", Files.write(directory.resolve("key"), random)).key().bytes()).isEqualTo(random);
+    assertThat(BridgeAddress.of("one", "two\nlines\n").key().bytes()).asString().isEqualTo("two\nlines");
   }
 
   @Test
