@@ -13,11 +13,19 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads values that users type: JSON if it parses, else text. */
+/** Reads values that users type: JSON if it parses, else text, unless it is plainly broken JSON. */
 final class ArgumentText {
   private static final Pattern NAMED = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)", Pattern.DOTALL);
 
   private static final Pattern BRACKETED = Pattern.compile("\\s*(\\{.*}|\\[.*])\\s*", Pattern.DOTALL);
+  /** Text with a label in front: {@code [urgent] fix it}, {@code [1, 2] are the sources}. */
+  private static final Pattern LABELLED = Pattern.compile("\\s*\\[[^\\[\\]{}]*+]\\s++[^,\\]}].*", Pattern.DOTALL);
+  private static final String QUOTE = "[\"'\u201c\u201e\u2018]";
+  private static final String WORD = "(?:true|false|null|True|False|None|NaN|nan|-?Infinity|-?inf|undefined)";
+  /** How objects and lists begin in JSON, Python and JavaScript, but sentences do not. */
+  private static final Pattern DATA = Pattern.compile(
+      "[\\[\\s]*+\\{\\s*+(?:" + QUOTE + "|[\\w$-]++\\s*+:\\s*+[\\w\"'\\[{-])"
+          + "|\\s*+\\[[\\[\\s]*+(?:" + QUOTE + "|-?\\d[\\d.eE+]*+\\s*+(?:,|$)|" + WORD + "\\s*+(?:,|$|][\\]\\s]*+$))");
 
   private ArgumentText() {
   }
@@ -30,18 +38,18 @@ final class ArgumentText {
     try {
       return ValueJson.fromText(text);
     } catch (MalformedValue notStrict) {
-      if (!BRACKETED.matcher(text).matches()) {
+      if (LABELLED.matcher(text).matches() || !BRACKETED.matcher(text).matches() && !DATA.matcher(text).lookingAt()) {
         return Value.of(text);
       }
     }
     try {
       return ValueJson.fromText(HandwrittenJson.read(text).toString());
     } catch (BadJson | MalformedValue e) {
-      if (text.indexOf('"') < 0) {
+      if (text.indexOf('"') < 0 && !DATA.matcher(text).lookingAt()) {
         return Value.of(text);
       }
       throw UsageException.of(source, text, "it looks like JSON, but " + e.getMessage()
-          + ". To give it as text, write it as JSON text, in double quotes");
+          + ". To give it as text, write it as JSON text, in double quotes: '\"{n: 7}\"'");
     }
   }
 

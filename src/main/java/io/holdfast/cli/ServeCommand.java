@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -126,15 +127,24 @@ final class ServeCommand implements CliCommand {
       reader.start();
     }
     Settings settings = settings(terminal);
+    List<NamePattern> removed = new ArrayList<>();
+    for (String name : fresh) {
+      try {
+        removed.add(pattern(name, settings.text(Setting.CLUSTER) != null));
+      } catch (UsageException problem) {
+        if (!check) {
+          throw problem;
+        }
+        settings.problem(problem);
+      }
+    }
     if (check) {
-      ServeInput.read(settings, terminal);
+      ServeInput.check(settings, terminal);
       settings.warnings().forEach(terminal::say);
       terminal.out().println("the configuration is good");
       return Future.succeededFuture(ExitCode.OK);
     }
-    boolean shared = settings.text(Setting.CLUSTER) != null;
-    return Server.run(settings, () -> settings(terminal),
-        fresh.stream().map(name -> pattern(name, shared)).toList(), terminal);
+    return Server.run(settings, () -> settings(terminal), removed, terminal);
   }
 
   private static NamePattern pattern(String name, boolean shared) {

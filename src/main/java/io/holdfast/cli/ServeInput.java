@@ -1,21 +1,27 @@
 package io.holdfast.cli;
 
 import io.holdfast.access.BadUsersFile;
+import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.host.TrialCreation;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.object.ObjectType;
 import io.holdfast.python.Template;
 import io.holdfast.types.BuiltInTypes;
+import io.holdfast.value.DictValue;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +34,8 @@ final class ServeInput {
   /** With the types of those that are deployed. */
   private final Map<Declaration, Optional<ObjectType>> declared = new LinkedHashMap<>();
   private final List<Template> templates = new ArrayList<>();
+  private final List<ObjectType> builtIn = BuiltInTypes.all();
+  private final Map<String, ObjectType> typesByName = new TreeMap<>();
   private Optional<ClusterSettings> cluster = Optional.empty();
   private Optional<UsersReload> users = Optional.empty();
 
@@ -41,10 +49,23 @@ final class ServeInput {
   static ServeInput read(Settings settings, Terminal terminal) {
     ServeInput input = new ServeInput(settings, terminal);
     input.read();
-    if (!input.problems.isEmpty()) {
-      throw UsageException.all(input.problems);
+    return input.withoutProblems();
+  }
+
+  /** As {@link #read}, and reports what else a start would find. */
+  static void check(Settings settings, Terminal terminal) {
+    ServeInput input = new ServeInput(settings, terminal);
+    input.read();
+    input.requireTypesOfObjects();
+    input.attempt(input::requireDataDirectory);
+    input.withoutProblems();
+  }
+
+  private ServeInput withoutProblems() {
+    if (!problems.isEmpty()) {
+      throw UsageException.all(problems);
     }
-    return input;
+    return this;
   }
 
   Map<Declaration, Optional<ObjectType>> declared() {
@@ -81,20 +102,77 @@ final class ServeInput {
   }
 
   private void read() {
-    attempt(() -> requirePem(Setting.TLS_CERTIFICATE, "TLS needs both files", Setting.TLS_KEY));
-    attempt(() -> requirePem(Setting.TLS_KEY, "TLS needs both files", Setting.TLS_CERTIFICATE));
-    attempt(() -> requirePem(Setting.TLS_CLIENT_CA, "client certificates need TLS", Setting.TLS_CERTIFICATE,
-        Setting.TLS_KEY));
+    try (TlsFiles files = new TlsFiles(settings, terminal)) {
+      readTls(files);
+    }
+    attempt(() -> settings.listening(Setting.BRIDGE));
+    attempt(() -> settings.listening(Setting.PYTHON));
+    if (!settings.text(Setting.HTTP).equals("off")) {
+      attempt(() -> setNamedObjects(new HttpOptions(new byte[1]), settings));
+      attempt(() -> setProxy(new HttpOptions(new byte[1]), settings));
+    }
     attempt(() -> settings.listening(Setting.HTTP).ifPresent(this::requireSafeHttp));
     cluster = attempt(() -> ClusterSettings.of(settings, terminal));
     attempt(() -> Optional.of(new DeployedClasses(settings.texts(Setting.CLASSPATH),
         settings.source(Setting.CLASSPATH), terminal))).ifPresent(classes ->
             settings.texts(Setting.DEPLOY).forEach(text -> attempt(() -> deploy(text, classes))));
     settings.texts(Setting.DECLARE).forEach(text -> attempt(() -> declare(text)));
+    types().forEach(type -> typesByName.put(type.name(), type));
     requireTypesOfTemplates();
+    tryDeclarations();
     attempt(() -> AuthKey.check(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE),
         terminal.resolve(settings.text(Setting.DATA))));
     users = attempt(() -> Optional.ofNullable(settings.text(Setting.ACCESS_USERS)).map(this::openUsers));
+  }
+
+  private void readTls(TlsFiles files) {
+    int before = problems.size();
+    attempt(() -> requirePem(Setting.TLS_CERTIFICATE, "TLS needs both files", Setting.TLS_KEY));
+    attempt(() -> requirePem(Setting.TLS_KEY, "TLS needs both files", Setting.TLS_CERTIFICATE));
+    if (problems.size() == before && settings.text(Setting.TLS_KEY) != null) {
+      attempt(() -> {
+        files.requireCertificates(Setting.TLS_CERTIFICATE);
+        files.requireKeyOfCertificate();
+      });
+    }
+    if (settings.text(Setting.TLS_CLIENT_CA) != null) {
+      attempt(() -> {
+        requirePem(Setting.TLS_CLIENT_CA, "client certificates need TLS", Setting.TLS_CERTIFICATE, Setting.TLS_KEY);
+        files.requireCertificates(Setting.TLS_CLIENT_CA);
+      });
+    }
+  }
+
+  /** @throws UsageException if the setting is wrong */
+  static void setNamedObjects(HttpOptions options, Settings settings) {
+    try {
+      options.setNamedObjects(settings.texts(Setting.HTTP_METRICS_OBJECTS).stream().map(NamePattern::new).toList());
+    } catch (BadUsersFile bad) {
+      throw new UsageException(settings.source(Setting.HTTP_METRICS_OBJECTS) + ": " + bad.getMessage());
+    }
+  }
+
+  /** @throws UsageException if the setting is wrong */
+  static void setProxy(HttpOptions options, Settings settings) {
+    try {
+      Optional.ofNullable(settings.text(Setting.HTTP_PROXY)).ifPresent(options::setBehindProxy);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(settings.source(Setting.HTTP_PROXY) + ": " + e.getMessage());
+    }
+  }
+
+  private void requireDataDirectory() {
+    Path data = terminal.resolve(settings.text(Setting.DATA)).toAbsolutePath();
+    Path there = data;
+    while (there.getParent() != null && !Files.exists(there)) {
+      there = there.getParent();
+    }
+    boolean writes = !there.equals(data) || !settings.flag(Setting.IN_MEMORY);
+    if (!Files.isDirectory(there) || writes && !Files.isWritable(there)) {
+      throw UsageException.unusable(settings.source(Setting.DATA), data, UsageException.shown(there)
+          + (Files.isDirectory(there) ? " cannot be written" : " is not a directory")
+          + "; give a directory that this user can write");
+    }
   }
 
   private void deploy(String text, DeployedClasses classes) {
@@ -120,25 +198,81 @@ final class ServeInput {
 
   /**
    * The types of the host, known before the start because the journal checks its content against them. If two deployed
-   * classes have the same type name, the second is refused later, when its object is made.
+   * classes have the same type name, the second is left out.
    */
   List<ObjectType> types() {
-    List<ObjectType> types = new ArrayList<>(BuiltInTypes.all());
+    List<ObjectType> types = new ArrayList<>(builtIn);
     Set<String> names = new HashSet<>();
     types.forEach(type -> names.add(type.name()));
     declared.values().stream().flatMap(Optional::stream).filter(type -> names.add(type.name())).forEach(types::add);
     return types;
   }
 
-  /** The type of one object is checked when that is made: another host of the cluster may have both. */
+  private Optional<ObjectType> typeOf(Declaration declaration) {
+    return declared.get(declaration).or(() -> Optional.ofNullable(typesByName.get(declaration.kind())));
+  }
+
+  private UsageException unknownType(Declaration declaration, String more) {
+    return declaration.refused("no type is called '" + declaration.kind() + "'; there are "
+        + String.join(", ", typesByName.keySet()) + more);
+  }
+
+  /** The type of one object is checked when that is made: a worker or another host of the cluster may have it. */
   private void requireTypesOfTemplates() {
-    Set<String> known = types().stream().map(ObjectType::name).collect(Collectors.toCollection(TreeSet::new));
-    declared.forEach((declaration, deployed) -> {
-      if (!declaration.isOneObject() && deployed.isEmpty() && !known.contains(declaration.kind())) {
-        problems.add(declaration.refused("no type is called '" + declaration.kind() + "'; there are "
-            + String.join(", ", known)));
+    declared.keySet().stream().filter(declaration -> !declaration.isOneObject() && typeOf(declaration).isEmpty())
+        .forEach(declaration -> problems.add(unknownType(declaration, "")));
+  }
+
+  /** No worker can attach to a host before it has made its objects. So only a cluster may have more types by then. */
+  private void requireTypesOfObjects() {
+    for (Declaration declaration : declared.keySet()) {
+      if (!declaration.isOneObject() || typeOf(declaration).isPresent()) {
+        continue;
       }
-    });
+      if (settings.text(Setting.CLUSTER) == null) {
+        problems.add(unknownType(declaration, ". For a class of your own use deploy; the objects of workers are "
+            + "created by clients, after the start"));
+      } else {
+        settings.warn(unknownType(declaration, ". The start fails unless another host of the cluster or a worker "
+            + "offers it").getMessage());
+      }
+    }
+  }
+
+  private void tryDeclarations() {
+    Map<String, String> typesOfObjects = new HashMap<>();
+    for (Declaration declaration : declared.keySet()) {
+      typeOf(declaration).ifPresent(type -> attempt(() -> {
+        Class<?> first = typesByName.get(type.name()).model().declaration();
+        if (first != type.model().declaration()) {
+          throw declaration.refused("the type '" + type.name() + "' is already declared by " + first.getName()
+              + "; rename the class");
+        }
+        String other = declaration.isOneObject() ? typesOfObjects.putIfAbsent(declaration.name(), type.name()) : null;
+        if (other != null && !other.equals(type.name())) {
+          throw declaration.refused("'" + declaration.name() + "' is declared as a " + other + ", too; keep one");
+        }
+        tryOptions(declaration, type);
+      }));
+    }
+  }
+
+  private void tryOptions(Declaration declaration, ObjectType type) {
+    try {
+      if (!declaration.isOneObject()) { // its callers may add options, and the host starts in any case
+        TrialCreation.unknownOptions(type, declaration.options()).forEach(option -> settings.warn(declaration.refused(
+            "a " + type.name() + " has no option '" + option + "', so Python's calls will fail; 'holdfast call \"\" "
+                + "types' lists the options").getMessage()));
+        return;
+      }
+      DictValue complete = TrialCreation.options(type, declaration.options(),
+          !settings.flag(Setting.IN_MEMORY) || settings.text(Setting.CLUSTER) != null);
+      if (builtIn.contains(type)) {
+        type.create(complete); // the constructor of a deployed class might change something
+      }
+    } catch (HoldfastException refused) {
+      throw declaration.refused(refused.getMessage());
+    }
   }
 
   /** Requires that the file, if one is given, can be read, and that the other settings are given, too. */

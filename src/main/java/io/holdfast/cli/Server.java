@@ -1,6 +1,5 @@
 package io.holdfast.cli;
 
-import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
 import io.holdfast.bridge.Bridge;
@@ -306,17 +305,9 @@ final class Server {
     if (settings.text(Setting.TLS_CLIENT_CA) != null) {
       options.setClientCa(path(Setting.TLS_CLIENT_CA));
     }
-    try {
-      options.setNamedObjects(settings.texts(Setting.HTTP_METRICS_OBJECTS).stream().map(NamePattern::new).toList());
-    } catch (BadUsersFile bad) {
-      throw new UsageException(settings.source(Setting.HTTP_METRICS_OBJECTS) + ": " + bad.getMessage());
-    }
-    String proxy = settings.text(Setting.HTTP_PROXY);
-    try {
-      return proxy == null ? options : options.setBehindProxy(proxy);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(settings.source(Setting.HTTP_PROXY) + ": " + e.getMessage());
-    }
+    ServeInput.setNamedObjects(options, settings);
+    ServeInput.setProxy(options, settings);
+    return options;
   }
 
   private Future<Void> openBridge(Endpoint at) {
@@ -327,7 +318,7 @@ final class Server {
   }
 
   private Future<Void> openPython(Endpoint at) {
-    PythonOptions options = new PythonOptions(key.bytes()).setAddress(at.host(), at.port())
+    PythonOptions options = new PythonOptions(key.asGiven()).setAddress(at.host(), at.port())
         .setMd5(settings.flag(Setting.PYTHON_MD5)).setTemplates(templates)
         .setMessageBytes(settings.count(Setting.PYTHON_MESSAGE))
         .setConnections(settings.count(Setting.PYTHON_CONNECTIONS)).setGraceMs(settings.whole(Setting.PYTHON_GRACE));
@@ -436,6 +427,7 @@ final class Server {
     Settings before = settings;
     settings = now;
     Map<Declaration, Optional<ObjectType>> all = new LinkedHashMap<>(declared);
+    all.values().removeIf(Optional::isEmpty); // only the deployed classes stay until a restart
     input.declared().forEach((declaration, deployed) -> {
       if (deployed.isEmpty()) {
         all.putIfAbsent(declaration, deployed);

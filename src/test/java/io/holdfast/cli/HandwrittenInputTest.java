@@ -3,14 +3,17 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -119,5 +122,78 @@ class HandwrittenInputTest {
     assertThat(spaced.name()).isEqualTo("jobs");
     assertThat(spaced.kind()).isEqualTo("queue");
     assertThat(spaced.options()).isEqualTo(DictValue.of("maxsize", 5, "kind", "lifo"));
+  }
+
+  @Test
+  void brokenJsonIsRefusedAndSentencesAreText() {
+    for (String broken : List.of("{\"n\": 7", "{'n': 7}", "{n: 7}", "[1, NaN]", "[1, 2", "['a']", "[True]", "[{a:1}]",
+        "{\"n\": 7} x", "[[1, 2], [3", "{\u201cn\u201d: 7}", "[\"a\"")) {
+      assertThatThrownBy(() -> ArgumentText.value(broken, "ARG"), broken).isInstanceOf(UsageException.class)
+          .hasMessageContaining("looks like JSON").hasMessageContaining("To give it as text");
+    }
+    for (String text : List.of("[urgent] fix it", "[1, 2] are the sources", "[2026-01-01] began", "[12:30]", "{name}",
+        "{0} of {1}", "[[a page]]", "[1] # see [2]", "[a] say \"b\" [c]", "[::1]:7870", "{", "[", "[10.0.0.1]")) {
+      assertThat(ArgumentText.value(text, "ARG")).isEqualTo(Value.of(text));
+    }
+    assertThat(ArgumentText.value("\"{n: 7}\"", "ARG")).isEqualTo(Value.of("{n: 7}"));
+  }
+
+  @Test
+  void theVariableHasTheSameKeyAsAFile() {
+    Terminal terminal = new Terminal(System.in, System.out, System.err, Map.of(AuthKey.VARIABLE, " a key\r\n"),
+        directory, false);
+    assertThat(AuthKey.ofHost(terminal, null, "--authkey-file", directory).bytes()).asString().isEqualTo("a key");
+  }
+
+  @Test
+  void whatCannotStartIsNotGood() throws Exception {
+    Ended ended = check("""
+        {
+          "declare": ["a=qeueu", "b=queue,maxsiz=5", "c=semaphore,value=-1", "d=queue,durability=journal", "e=list",
+            "e=dict", "good=queue,ttl_ms=5000"],
+          "http": {"behindProxy": "my proxy", "metrics": {"objects": ["a*b"]}},
+        }
+        """, "--in-memory", "--fresh", "~a*", "--bridge", "nowhere:x", "--data", "h.json/data");
+    assertThat(ended.code()).isEqualTo(2);
+    assertThat(ended.err()).satisfiesExactlyInAnyOrder(
+        line -> assertThat(line).contains("no type is called 'qeueu'"),
+        line -> assertThat(line).contains("b=queue", "maxsize"),
+        line -> assertThat(line).contains("c=semaphore"),
+        line -> assertThat(line).contains("d=queue", "in memory"),
+        line -> assertThat(line).contains("e=dict", "as a list"),
+        line -> assertThat(line).contains("http.behindProxy", "https://"),
+        line -> assertThat(line).contains("http.metrics.objects"),
+        line -> assertThat(line).contains("--fresh"),
+        line -> assertThat(line).contains("--bridge"),
+        line -> assertThat(line).contains("--data", "is not a directory"));
+  }
+
+  @Test
+  void whatMayStartIsAWarning() throws Exception {
+    Files.writeString(directory.resolve("secret"), "sixteen bytes or more");
+    Ended ended = check("{\"declare\": [\"bob=Employee\", \"Jobs()=queue,maxsiz=5\", \"Meet()=barrier\"]}",
+        "--cluster", "127.0.0.1:7880", "--cluster-secret-file", "secret");
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.err()).satisfiesExactlyInAnyOrder(line -> assertThat(line).contains("Employee", "another host"),
+        line -> assertThat(line).contains("no option 'maxsiz'"));
+  }
+
+  private Ended checkTls(String certificate, String key, String clientCa) throws Exception {
+    return check("{\"tls\": {\"certificate\": \"%s\", \"key\": \"%s\", \"clientCa\": \"%s\"}}".formatted(certificate,
+        key, clientCa));
+  }
+
+  @Test
+  void pemFilesMustBeUsableAndBelongTogether() throws Exception {
+    new Certificates(directory).own("host");
+    Files.writeString(directory.resolve("garbage"), "garbage");
+    Files.writeString(directory.resolve("other.key"), "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder()
+        .encodeToString(KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded())
+        + "\n-----END PRIVATE KEY-----\n");
+    assertThat(checkTls("host.pem", "host.key", "host.pem").err()).isEmpty();
+    assertThat(checkTls("garbage", "host.key", "host.pem").onlyError()).contains("tls.certificate: ", "PEM");
+    assertThat(checkTls("host.pem", "garbage", "host.pem").onlyError()).contains("tls.key: ", "PKCS #8");
+    assertThat(checkTls("host.pem", "host.key", "host.key").onlyError()).contains("tls.clientCa: ", "PEM");
+    assertThat(checkTls("host.pem", "other.key", "host.pem").onlyError()).contains("tls.key: ", "is not the key");
   }
 }

@@ -144,6 +144,15 @@ class ReloadIT {
             "holdfast_quota_limit{quota=\"user ana\",resource=\"items\"} 1.0");
       }
 
+      configure("\"declare\": [\"old=list\", \"jobs=queue\"], \"logLevels\": [\"warn\"]");
+      assertThat(run("reload" + at).code()).isZero();
+      assertThat(run("call" + at + " old drop").code()).isZero();
+      assertThat(run("call" + at + " jobs drop").code()).isZero();
+      configure("\"declare\": [\"jobs=queue,maxsize=5\"], \"logLevels\": [\"warn\"]");
+      assertThat(run("reload" + at).err()).isEmpty();
+      assertThat(run("call" + at + " jobs describe").out().toString()).contains("\"maxsize\":5");
+      assertThat(run("ls" + at + " old").out().toString()).doesNotContain("list");
+
       configure("\"limits\": {\"bridge\": {\"connections\": 1}}");
       assertThat(run("reload" + at).code()).isZero();
       try (Socket only = new Socket("127.0.0.1", Integer.parseInt(at.replaceAll(".*:", "")));
