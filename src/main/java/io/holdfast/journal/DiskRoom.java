@@ -92,7 +92,13 @@ final class DiskRoom {
         : "Drop or clear objects, or free some space") + ", and the host accepts changes again";
   }
 
-  private static String megabytes(long bytes) {
-    return String.format(Locale.ROOT, "%.1f MB", Math.max(0, bytes) / 1e6);
+  /** How much must be free to write a snapshot of this size. */
+  long neededFor(long snapshotBytes) {
+    return snapshotBytes + reserveBytes / 2;
+  }
+
+  /** In the unit of the limits, and of {@code df -h}. */
+  static String megabytes(long bytes) {
+    return String.format(Locale.ROOT, "%.1f MiB", Math.max(0, bytes) / (double) (1 << 20));
   }
 }

@@ -28,6 +28,22 @@ import org.slf4j.LoggerFactory;
 final class SnapshotRun {
   private static final Logger log = LoggerFactory.getLogger(SnapshotRun.class);
 
+  /** About what a file needs beside the content of an object, and of a fact. */
+  private static final int AROUND_OBJECT = 256;
+  private static final int AROUND_FACT = 4;
+
+  /** The disk had no room for the snapshot. */
+  static final class NoRoom extends IOException {
+    private static final long serialVersionUID = 1;
+
+    final long snapshotBytes; // about
+
+    NoRoom(long snapshotBytes) {
+      super("the disk is nearly full");
+      this.snapshotBytes = snapshotBytes;
+    }
+  }
+
   private interface FileTask {
     void run() throws IOException;
   }
@@ -45,6 +61,8 @@ final class SnapshotRun {
   private SnapshotFile.Output out;
   private Replica.Capture objects;
   private long taken; // of the disk, as far as the room knows
+  private long counted; // about the size of the snapshot so far
+  private boolean onlyCounts; // the room has run out; the rest is measured, to say how much is needed
 
   /**
    * @param stored waits until all facts so far are stored
@@ -93,6 +111,9 @@ final class SnapshotRun {
         giveUp(next.cause());
       } else if (next.result().isEmpty()) {
         writeBroken();
+        if (onlyCounts) {
+          throw new NoRoom(Math.max(counted, taken));
+        }
         out.finish();
         stored.get().onComplete(kept -> onWriter(() -> {
           if (kept.failed()) {
@@ -116,21 +137,30 @@ final class SnapshotRun {
   }
 
   private void write(Captured object) throws IOException {
-    requireRoom();
-    out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
+    counted += AROUND_OBJECT;
+    if (hasRoom()) {
+      out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
+    }
     for (Object fact : object.facts()) {
-      requireRoom();
-      out.fact(object.codec() == null ? (byte[]) fact : object.codec().encode(fact));
+      byte[] encoded = object.codec() == null ? (byte[]) fact : object.codec().encode(fact);
+      counted += encoded.length + AROUND_FACT;
+      if (hasRoom()) {
+        out.fact(encoded);
+      }
     }
   }
 
-  /** The free space is measured too rarely for a file that grows this fast. */
-  private void requireRoom() throws IOException {
-    room.taken(out.written() - taken);
-    taken = out.written();
-    if (!room.forLess()) {
-      throw new IOException("the disk is nearly full");
+  /** The free space is measured too rarely for a file that grows this fast. Without room, the file goes at once. */
+  private boolean hasRoom() throws IOException {
+    if (!onlyCounts) {
+      room.taken(out.written() - taken);
+      taken = out.written();
+      if (!room.forLess()) {
+        onlyCounts = true;
+        discard();
+      }
     }
+    return !onlyCounts;
   }
 
   /**
@@ -166,12 +196,17 @@ final class SnapshotRun {
     }
   }
 
+  private void discard() throws IOException {
+    if (out != null) {
+      out.close();
+      out = null;
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
   private void giveUp(Throwable why) {
     try {
-      if (out != null) {
-        out.close();
-        Files.deleteIfExists(unfinished);
-      }
+      discard();
     } catch (IOException e) {
       why.addSuppressed(e);
     }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes a snapshot beside the work of the host whenever its log has grown enough, and has the log shortened. The log
@@ -36,6 +37,7 @@ final class Snapshots {
   private volatile long snapshotBytes; // the size of the latest snapshot
   private final AtomicBoolean busy = new AtomicBoolean();
   private volatile boolean grown; // since the latest try
+  private volatile long neededBytes; // free, for the snapshot that found no room; 0 if there is none
   private volatile long restUntilNs = System.nanoTime();
 
   /**
@@ -80,11 +82,12 @@ final class Snapshots {
 
   /**
    * Shortens the log early if the disk is nearly full: dropped data takes space until then. Called regularly. A try
-   * writes as much as there is room for, so the next one waits ten times as long as it took.
+   * writes as much as there is room for, so the next one waits ten times as long as it took. A snapshot that found no
+   * room is made as soon as there is enough.
    */
   void makeRoom() {
-    if (grown && !room.forCalls() && room.forLess() && System.nanoTime() - restUntilNs >= 0 && queue.isOpen()
-        && busy.compareAndSet(false, true)) {
+    boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
+    if (mayFit && System.nanoTime() - restUntilNs >= 0 && queue.isOpen() && busy.compareAndSet(false, true)) {
       make();
     }
   }
@@ -92,17 +95,20 @@ final class Snapshots {
   private void make() {
     grown = false;
     long beganNs = System.nanoTime();
+    long free = room.bytes();
     try {
       new SnapshotRun(files, replica, queue::barrier, room, head, writer, whole).run().onComplete(done -> {
         long nowNs = System.nanoTime();
         restUntilNs = nowNs + REST * (nowNs - beganNs);
         if (done.succeeded()) {
           snapshotBytes = done.result();
+          neededBytes = 0;
           writer.execute(() -> shortener.accept(() -> busy.set(false)));
         } else {
-          if (!room.forCalls()) { // the log says already that the disk is full
-            log.debug("no room for a snapshot", done.cause());
+          if (done.cause() instanceof SnapshotRun.NoRoom noRoom) {
+            lacksRoom(free, noRoom.snapshotBytes);
           } else if (queue.isOpen()) {
+            neededBytes = 0; // more room would not help
             log.warn("gave up a snapshot: {}; the log continues without it", String.valueOf(done.cause()));
           }
           busy.set(false);
@@ -111,5 +117,15 @@ final class Snapshots {
     } catch (RejectedExecutionException closed) { // the host is stopping
       log.debug("no snapshot: the journal is being closed", closed);
     }
+  }
+
+  /** Warns once until a snapshot succeeds. @param free when the try began */
+  private void lacksRoom(long free, long snapshot) {
+    boolean said = neededBytes > 0;
+    neededBytes = Math.max(room.neededFor(snapshot), free + free / 16 + 1); // what was free has proved too little
+    log.atLevel(said ? Level.DEBUG : Level.WARN).log("the journal cannot be shortened, so removed data still takes "
+        + "space: a snapshot of the remaining data has no room; {} free, about {} needed. Free that much or enlarge "
+        + "the volume, or drop more objects; the host then tries again", DiskRoom.megabytes(free),
+        DiskRoom.megabytes(neededBytes));
   }
 }

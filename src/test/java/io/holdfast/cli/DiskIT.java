@@ -152,7 +152,7 @@ class DiskIT {
         refused = await(dict.put("key", "value", Optional.empty()).<Throwable>mapEmpty()
             .otherwise(failure -> failure));
       }
-      assertThat(refused).isInstanceOf(Unavailable.class).hasMessageContaining("0.0 MB free");
+      assertThat(refused).isInstanceOf(Unavailable.class).hasMessageContaining("0.0 MiB free");
       SharedDict<String, String> later = connect(address);
       assertThat(await(later.get("key"))).isEqualTo("value");
     }

@@ -217,7 +217,7 @@ class DiskJournalTest extends JournalOnDisk {
     room.set(249); // less than a quarter of the reserve
     Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
     assertThat(journal.refusal()).contains("disk").contains("full").contains("free some space")
-        .contains("0.0 MB free");
+        .contains("0.0 MiB free");
     Future<Void> waits = append(journal, Records.said("ann", 1, 4, "late")); // of a call that was let in before
     assertThat(waits.isComplete()).isFalse();
     room.set(Long.MAX_VALUE);

@@ -34,9 +34,9 @@ class DiskRoomTest {
 
   @Test
   void aRefusalTellsHowMuchIsFreeAndHowMuchIsNeeded() {
-    DiskRoom large = new DiskRoom(() -> 12_340_000, () -> now, 64_000_000);
-    assertThat(large.refusal(false)).contains("12.3 MB free, 64.0 MB needed").contains("Drop or clear objects");
-    assertThat(large.refusal(true)).contains("12.3 MB free, 32.0 MB needed").contains("Free some space");
+    DiskRoom large = new DiskRoom(() -> 12_900_000, () -> now, 64 << 20);
+    assertThat(large.refusal(false)).contains("12.3 MiB free, 64.0 MiB needed").contains("Drop or clear objects");
+    assertThat(large.refusal(true)).contains("12.3 MiB free, 32.0 MiB needed").contains("Free some space");
   }
 
   @Test
