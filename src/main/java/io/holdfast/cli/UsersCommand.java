@@ -91,7 +91,30 @@ final class UsersCommand implements CliCommand {
     }
 
     final void write(Terminal terminal, UsersFile users) throws IOException {
-      users.write(terminal.resolve(file));
+      Path path = terminal.resolve(file);
+      boolean hadComments = Files.exists(path) && hasComments(Files.readAllBytes(path));
+      users.write(path);
+      if (hadComments) {
+        terminal.say("note: " + file + " was written anew, without its comments; to keep comments, change the file in "
+            + "an editor");
+      }
+    }
+
+    /** Outside its texts, JSON that could be read has a slash or a hash only in a comment. */
+    private static boolean hasComments(byte[] json) {
+      boolean quoted = false;
+      boolean escaped = false;
+      for (byte character : json) {
+        if (character == 0) { // the other half of a character in UTF-16
+          continue;
+        }
+        if (!quoted && (character == '/' || character == '#')) {
+          return true;
+        }
+        quoted ^= character == '"' && !escaped;
+        escaped = character == '\\' && !escaped;
+      }
+      return false;
     }
 
     final int failed(Terminal terminal, String why) {

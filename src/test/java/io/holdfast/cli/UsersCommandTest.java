@@ -136,4 +136,17 @@ class UsersCommandTest {
     Files.setPosixFilePermissions(directory.resolve("conf/users.json"), PosixFilePermissions.fromString("rw-r-----"));
     assertThat(failed(2, "ls")).contains("chmod 600 conf/users.json");
   }
+
+  @Test
+  void aChangeSaysWhenItRemovesComments() throws Exception {
+    done("add", "ana");
+    done("allow", "ana", "orders/#1", "put");
+    assertThat(users("allow", "ana", "jobs", "put").err()).isEmpty();
+    Path file = directory.resolve("conf/users.json");
+    for (String comment : List.of("// of the shop\n", "# of the shop\n", "/* of the shop */")) {
+      Files.writeString(file, Files.readString(file) + comment);
+      assertThat(users("allow", "ana", "jobs", "get").err()).singleElement().asString()
+          .contains("conf/users.json", "without its comments");
+    }
+  }
 }
