@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.client.SharedObjects;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectOperations;
@@ -9,6 +10,8 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +29,8 @@ import picocli.CommandLine.Parameters;
     })
 final class WhoCommand implements CliCommand {
   private static final OperationModel WHO = ObjectOperations.MODEL.operation("who");
+  /** How the name of a client ends whose program the host does not know. */
+  private static final Pattern UNNAMED = Pattern.compile(" at \\S+:\\d+$");
 
   @Mixin
   private ClientOptions client;
@@ -39,7 +44,9 @@ final class WhoCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    return client.converse(terminal, objects -> objects.call(name, "who", Arguments.positional(Value.of(most)))
+    return client.converse(terminal, objects -> ask(objects)
+        .compose(first -> hasUnnamed((Who) WHO.resultObject(first)) ? askWithNames(objects)
+            : Future.succeededFuture(first))
         .map(value -> {
           if (client.json()) {
             terminal.out().println(ValueJson.toText(value));
@@ -48,6 +55,23 @@ final class WhoCommand implements CliCommand {
           }
           return ExitCode.OK;
         }));
+  }
+
+  private Future<Value> ask(SharedObjects objects) {
+    return objects.call(name, "who", Arguments.positional(Value.of(most)));
+  }
+
+  private static boolean hasUnnamed(Who who) {
+    return Stream.concat(who.holders().stream().map(Who.Holds::name), who.waiting().stream().map(Who.Waits::name))
+        .anyMatch(UNNAMED.asPredicate());
+  }
+
+  /**
+   * An object cannot wait while the host looks for the programs of its clients. A list of clients has the host do that.
+   * A user who may not list them sees addresses until the host looks by itself.
+   */
+  private Future<Value> askWithNames(SharedObjects objects) {
+    return objects.host().clients("", "", 1).transform(looked -> ask(objects));
   }
 
   private static void print(Terminal terminal, Who who) {

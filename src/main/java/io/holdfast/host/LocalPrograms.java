@@ -61,13 +61,22 @@ final class LocalPrograms {
   private void look(long pid, Map<String, Integer> sockets, Map<Integer, Long> owners) {
     try (DirectoryStream<Path> open = Files.newDirectoryStream(proc.resolve(pid + "/fd"))) {
       for (Path file : open) {
-        Integer port = sockets.get(Files.readSymbolicLink(file).toString());
+        Integer port = sockets.get(target(file));
         if (port != null) {
           owners.merge(port, pid, Math::min);
         }
       }
     } catch (IOException | RuntimeException endedOrForbidden) {
       return;
+    }
+  }
+
+  /** A busy program closes files during the look. That must not hide its other files. */
+  private static String target(Path link) {
+    try {
+      return Files.readSymbolicLink(link).toString();
+    } catch (IOException closed) {
+      return "";
     }
   }
 
