@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,8 +69,9 @@ class MonitoringIT {
   @Test
   void prometheusCountsTheSameCallsAsTheHost() throws Exception {
     assumeInstalled("prometheus");
+    Files.writeString(directory.resolve("h.json"), "{\"quotas\": [{\"names\": \"jobs\", \"items\": 10}]}");
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--http", "127.0.0.1:0", "--declare", "hits=counter", "--declare", "jobs=queue")) {
+        "--http", "127.0.0.1:0", "--declare", "hits=counter", "--declare", "jobs=queue", "--config", "h.json")) {
       JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
       Files.writeString(directory.resolve("prometheus.yml"), Files.readString(EXAMPLES.resolve("prometheus.yml"))
           .replace("15s", "100ms").replace("127.0.0.1:7872", ready.getString("http"))
@@ -96,7 +99,11 @@ class MonitoringIT {
               .contains("\"status\":\"success\"");
         }
 
-        Ended checked = promtool(get("http://" + ready.getString("http") + "/metrics"), "check", "metrics");
+        String metrics = get("http://" + ready.getString("http") + "/metrics");
+        assertThat(metrics.lines().map(line -> line.split("[{ ]")[0])).as("a misspelt metric gives no error, only an "
+            + "empty panel").containsAll(boardMetrics());
+
+        Ended checked = promtool(metrics, "check", "metrics");
         assertThat(checked.code()).as("%s", checked).isZero();
         assertThat(checked.err()).filteredOn(line -> line.contains("holdfast_")).isEmpty();
       }
@@ -112,6 +119,14 @@ class MonitoringIT {
         .toList();
     assertThat(queries).hasSizeGreaterThan(10).noneMatch(query -> query.contains("$"));
     return queries;
+  }
+
+  /** The names of the board's metrics: each has a selector, or gives the values of a variable. */
+  private static List<String> boardMetrics() throws Exception {
+    List<String> names = Pattern.compile("\\w+(?=\\{instance)|(?<=label_values\\()\\w+|\\bholdfast_\\w+")
+        .matcher(Files.readString(EXAMPLES.resolve("grafana-board.json"))).results().map(MatchResult::group).toList();
+    assertThat(names).contains("holdfast_quota_used", "jvm_memory_used_bytes");
+    return names;
   }
 
   /** Makes calls while Prometheus reads, and one that fails. */

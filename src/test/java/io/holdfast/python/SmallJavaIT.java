@@ -3,12 +3,20 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.HostJvm;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,16 +25,36 @@ class SmallJavaIT {
   @TempDir
   Path directory;
 
+  private static void await(Future<?> future) throws Exception {
+    future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+  }
+
   @Test
   void clientsNeedNoModuleBesideThoseOfJavaSe() throws Exception {
     Files.write(directory.resolve("key"), StockClient.KEY);
     List<String> command = new ArrayList<>(HostJvm.command("-Xshare:off", "--limit-modules=java.se,jdk.unsupported"));
-    command.addAll(List.of("serve", "--bridge", "off", "--http", "off", "--python", "127.0.0.1:0", "--authkey-file",
-        "key", "--in-memory"));
+    command.addAll(List.of("serve", "--bridge", "127.0.0.1:0", "--http", "127.0.0.1:0", "--python", "127.0.0.1:0",
+        "--authkey-file", "key"));
     try (HoldfastProcess host = HoldfastProcess.startCommand(directory, Map.of(), command)) {
-      int port = Integer.parseInt(host.awaitLine("READY ").replaceAll(".*\"python\":\"[^\"]*:(\\d+)\".*", "$1"));
-      assertThat(StockClient.create(port, "dict")).isNotEmpty();
-      assertThat(host.terminate().ended().toString()).doesNotContain("NoClassDefFoundError");
+      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+      assertThat(StockClient.create(Integer.parseInt(ready.getString("python").replaceAll(".*:", "")), "dict"))
+          .isNotEmpty();
+      Vertx vertx = Vertx.vertx();
+      try {
+        await(SharedObjects.connect(vertx, ready.getString("bridge"), directory.resolve("key"))
+            .compose(objects -> objects.counter("hits").add(1).compose(added -> objects.host().overview())
+                .compose(seen -> objects.host().stats()).eventually(objects::close)));
+      } catch (TimeoutException silent) {
+        throw new AssertionError("the bridge does not answer: " + host.kill().ended(), silent);
+      } finally {
+        await(vertx.close());
+      }
+      for (String page : List.of("/", "/health/ready", "/metrics")) {
+        try (InputStream answer = URI.create("http://" + ready.getString("http") + page).toURL().openStream()) {
+          assertThat(answer.readAllBytes()).as(page).isNotEmpty();
+        }
+      }
+      assertThat(host.terminate().ended().toString()).doesNotContain("NoClassDefFoundError", "ClassNotFound");
     }
   }
 }
