@@ -47,7 +47,7 @@ final class ObjectSession {
     }
 
     /**
-     * Puts back what the call removed, the latest first. The first thing that has no place ends this.
+     * Puts back what the call removed, the latest first. What has no place any more does not keep the rest away.
      *
      * @return whether the object has everything again
      */
@@ -56,7 +56,11 @@ final class ObjectSession {
       Collections.reverse(latestFirst);
       removed = null; // only once
       toConfirm = false;
-      return !latestFirst.isEmpty() && latestFirst.stream().allMatch(BooleanSupplier::getAsBoolean);
+      boolean isWhole = !latestFirst.isEmpty();
+      for (BooleanSupplier one : latestFirst) {
+        isWhole &= one.getAsBoolean();
+      }
+      return isWhole;
     }
   }
 

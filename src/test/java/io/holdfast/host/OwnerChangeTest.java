@@ -258,7 +258,8 @@ class OwnerChangeTest {
     await(TestCall.call(bystander, "unread", "put_many", List.of("a", "b", "c", "d")), "put");
     Session session = bystander.sessions().open(60_000, Future::succeededFuture);
     for (int call = 1; call <= 3; call++) {
-      TestCall get = numbered(session, call, "unread", "get").confirming();
+      Caller caller = new Caller(session.id(), "", call, 1); // a higher floor would confirm the earlier answers
+      TestCall get = new TestCall("unread", "get", caller, Call.NO_DEADLINE).confirming();
       assertThat(await(made(bystander, get).answer(), "get")).isEqualTo(Value.of("abc".substring(call - 1, call)));
       assertThat(get.isToConfirm()).as("the answer came from another host").isTrue();
     }

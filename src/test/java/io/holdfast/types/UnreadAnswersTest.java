@@ -51,6 +51,17 @@ class UnreadAnswersTest {
   }
 
   @Test
+  void anItemWhoseKeyWasTakenMeanwhileKeepsNoOtherItemAway() {
+    object(QueueObject.class);
+    ask("put_many", List.of("a", "b"));
+    ask("put_unique", "first", "key");
+    take("get_many", 3);
+    ask("put_unique", "second", "key");
+    kit.endSession("taker");
+    assertThat(ask("peek_many")).isEqualTo(Value.from(List.of("a", "b", "second")));
+  }
+
+  @Test
   void whatWasReceivedIsGone() {
     object(QueueObject.class);
     ask("put_many", Value.list(Value.of("a"), Value.of("b"), Value.of("c")));
