@@ -337,8 +337,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * });
    * }</pre>
    *
-   * <p>The rules are those of {@link #batch}. The objects must live on one host, and not in workers. One that was
-   * dropped meanwhile is not made again: the batch fails with {@code NoSuchObject}.
+   * <p>The rules are those of {@link #batch}. The objects must live on one host, and not in workers.
    *
    * @return the results in the order of the calls
    */
@@ -349,7 +348,7 @@ public final class SharedObjects implements ProxiesWithOptions {
       calls.accept(together);
       together.requireUsed();
       RecordedCalls recorded = together.calls();
-      done = together.close().compose(sent -> this.calls.call(hostReference, "batch", Arguments.positional(sent),
+      done = together.send(sent -> this.calls.call(hostReference, "batch", Arguments.positional(sent),
           unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);

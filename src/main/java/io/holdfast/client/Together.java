@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
@@ -11,9 +12,11 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The calls of a batch over several objects, while {@link SharedObjects#together} records them. */
 public final class Together {
@@ -97,29 +100,66 @@ public final class Together {
     return DictValue.of("op", operation.name(), "args", new ListValue(values), "use", new ListValue(uses));
   }
 
-  /** Ends the recording, finds the objects, and gives the calls as they are sent. */
-  Future<Value> close() {
+  /**
+   * Ends the recording, finds the objects, and makes the call. Like a single call, it goes on at the next objects of
+   * the names if it did not run because one is gone.
+   *
+   * @param call sends the calls of the batch
+   */
+  Future<Object> send(Function<Value, Future<Object>> call) {
     ListValue recorded = calls.close();
-    List<Future<RefValue>> found = objects.stream().distinct().map(Together::found).toList();
-    List<Reference> distinct = objects.stream().distinct().toList();
-    return Future.all(found).map(all -> {
-      List<Value> sent = new ArrayList<>();
-      for (int i = 0; i < recorded.items().size(); i++) {
-        Reference reference = objects.get(i);
-        RefValue object = found.get(distinct.indexOf(reference)).result();
-        Map<Value, Value> call = new LinkedHashMap<>();
-        call.put(Value.of("object"), Value.of(object.name()));
-        call.putAll(((DictValue) recorded.items().get(i)).entries());
-        if (!reference.isByName()) {
-          call.put(Value.of("incarnation"), Value.of(object.incarnation()));
-        }
-        if (conditions.containsKey(i)) {
-          call.put(Value.of("must"), conditions.get(i));
-        }
-        sent.add(new DictValue(call));
+    return find().compose(found -> meanTwoOfOneName(found) ? findAgain(found) : Future.succeededFuture(found))
+        .compose(found -> send(recorded, found, call));
+  }
+
+  private Future<Object> send(ListValue recorded, Map<Reference, RefValue> found,
+      Function<Value, Future<Object>> call) {
+    return call.apply(asSent(recorded, found)).recover(failure -> failure instanceof ObjectGone
+        ? findAgain(found).compose(now -> now.equals(found) ? Future.failedFuture(failure) : send(recorded, now, call))
+        : Future.failedFuture(failure));
+  }
+
+  /** Each call names its incarnation, so that a repeat never runs on a successor. */
+  private Value asSent(ListValue recorded, Map<Reference, RefValue> found) {
+    List<Value> sent = new ArrayList<>();
+    for (int i = 0; i < recorded.items().size(); i++) {
+      RefValue object = found.get(objects.get(i));
+      Map<Value, Value> call = new LinkedHashMap<>();
+      call.put(Value.of("object"), Value.of(object.name()));
+      call.putAll(((DictValue) recorded.items().get(i)).entries());
+      call.put(Value.of("incarnation"), Value.of(object.incarnation()));
+      if (conditions.containsKey(i)) {
+        call.put(Value.of("must"), conditions.get(i));
       }
-      return new ListValue(sent);
+      sent.add(new DictValue(call));
+    }
+    return new ListValue(sent);
+  }
+
+  private Future<Map<Reference, RefValue>> find() {
+    Map<Reference, Future<RefValue>> searches = new HashMap<>();
+    objects.forEach(reference -> searches.computeIfAbsent(reference, Together::found));
+    return Future.all(new ArrayList<>(searches.values())).map(all -> {
+      Map<Reference, RefValue> found = new HashMap<>();
+      searches.forEach((reference, search) -> found.put(reference, search.result()));
+      return found;
     });
+  }
+
+  private Future<Map<Reference, RefValue>> findAgain(Map<Reference, RefValue> before) {
+    before.forEach((reference, object) -> {
+      if (reference.isByName()) {
+        reference.renew(Reference.target(object));
+      }
+    });
+    return find();
+  }
+
+  /** Two proxies of one name may have looked it up at different times. */
+  private static boolean meanTwoOfOneName(Map<Reference, RefValue> found) {
+    Map<String, Long> incarnations = new HashMap<>();
+    return found.values().stream().anyMatch(object ->
+        incarnations.computeIfAbsent(object.name(), first -> object.incarnation()) != object.incarnation());
   }
 
   private static Future<RefValue> found(Reference reference) {

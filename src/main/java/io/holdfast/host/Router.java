@@ -18,9 +18,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -79,14 +77,14 @@ public final class Router {
   private static void atFirstObject(Call call, Consumer<Call> next) {
     try {
       List<BatchedCall> calls = JointTurn.callsOf(call.arguments());
-      Optional<String> first = calls.stream().map(BatchedCall::object).min(Comparator.naturalOrder());
-      if (first.isEmpty()) {
+      List<CallTarget> targets = JointTurn.targetsOf(calls);
+      if (targets.isEmpty()) {
         call.succeed(Value.list());
-      } else if (first.get().isEmpty()) {
+      } else if (targets.get(0).name().isEmpty()) {
         throw new BadArguments("a batch takes calls of objects, each with the name of its 'object'");
       } else {
-        CallTarget target = new CallTarget(first.get(), JointTurn.incarnation(calls, first.get()));
-        next.accept(inPlaceOf(call, call.data().asking(target, JointTurn.OPERATION, JointTurn.arguments(calls))));
+        next.accept(inPlaceOf(call, call.data().asking(targets.get(0), JointTurn.OPERATION,
+            JointTurn.arguments(calls))));
       }
     } catch (HoldfastException malformed) {
       call.fail(malformed);
@@ -153,8 +151,12 @@ public final class Router {
 
   /** If the call names an incarnation, its object existed, so it is gone rather than unknown. */
   static HoldfastException notFound(Call call, Throwable failure) {
-    return failure instanceof NoSuchObject && call.target().incarnation() != CallTarget.ANY
-        ? LocalObjects.gone(call.target().name()) : HoldfastException.ofCallNotMade(failure);
+    return notFound(call.target(), failure);
+  }
+
+  private static HoldfastException notFound(CallTarget target, Throwable failure) {
+    return failure instanceof NoSuchObject && target.incarnation() != CallTarget.ANY
+        ? LocalObjects.gone(target.name()) : HoldfastException.ofCallNotMade(failure);
   }
 
   /**
@@ -205,7 +207,7 @@ public final class Router {
     }
     JointTurn batch;
     try {
-      batch = new JointTurn(call, name -> besides(object, name));
+      batch = new JointTurn(call, other -> besides(object, other));
     } catch (HoldfastException malformed) {
       call.fail(malformed);
       return;
@@ -214,10 +216,11 @@ public final class Router {
   }
 
   /** Another object for a batch. Fails if it does not live here. */
-  private Future<ObjectVerticle> besides(ObjectVerticle first, String name) {
+  private Future<ObjectVerticle> besides(ObjectVerticle first, CallTarget other) {
+    String name = other.name();
     LocalObject entry = objects.entry(name);
     return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
-        directory.decides() && directory.placeOf(name).isEmpty() ? LoneDirectory.noSuchObject(name)
+        directory.decides() && directory.placeOf(name).isEmpty() ? notFound(other, LoneDirectory.noSuchObject(name))
             : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
                 + "', so they cannot be in one batch; make both durable, or call them one by one")));
   }

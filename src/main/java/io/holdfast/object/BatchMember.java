@@ -43,6 +43,11 @@ final class BatchMember {
     return live.host.journal().durable();
   }
 
+  /** Completes when the state in which the batch found the object is kept. */
+  Future<Void> earlierTurnsKept() {
+    return turn.lastKept();
+  }
+
   /** The parameters are those of {@link CallBatch#run(BatchCall, int, boolean)}. */
   Value call(BatchCall next, int done, boolean passedOn) throws Throwable {
     live.requireAlive();

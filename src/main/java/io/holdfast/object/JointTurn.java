@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.BatchRecord;
 import io.holdfast.journal.TurnRecord;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -47,14 +49,15 @@ public final class JointTurn extends JoinCall {
   private static final Set<String> COMPARISONS = Set.of("==", "!=", "<", "<=", ">", ">=");
 
   private final Call original;
-  private final Function<String, Future<ObjectVerticle>> objects;
+  private final Function<CallTarget, Future<ObjectVerticle>> objects;
   private final List<BatchedCall> calls;
   private final Set<Integer> passedOn; // the calls whose results are arguments of later ones
-  private final List<String> names; // of the objects, in the order in which they join
+  private final List<CallTarget> targets; // in the order in which they join
   private final List<BatchMember> members = new ArrayList<>(2);
   private final Map<String, BatchMember> byName = new HashMap<>(4);
   private final List<Value> results = new ArrayList<>();
   private long weight;
+  private volatile Future<?> seenKept = Future.succeededFuture(); // the states in which the other objects joined
 
   /** Another object joins. */
   private final class Another extends JoinCall {
@@ -68,6 +71,10 @@ public final class JointTurn extends JoinCall {
     void joined(BatchMember member) {
       if (!isAnswered()) { // else the object has ended, and the batch has been given up
         joined = true;
+        Future<Void> kept = member.earlierTurnsKept();
+        if (!kept.succeeded()) {
+          seenKept = Future.all(seenKept, kept);
+        }
         add(member);
       }
     }
@@ -81,7 +88,7 @@ public final class JointTurn extends JoinCall {
     protected void answered(Value result, HoldfastException failure) {
       if (!joined) {
         giveUp(failure != null ? failure : new Unknown("the batch has run before, and its answer was lost with the "
-            + "object '" + names.get(0) + "', which was made again since"));
+            + "object '" + targets.get(0).name() + "', which was made again since"));
       }
     }
   }
@@ -91,7 +98,7 @@ public final class JointTurn extends JoinCall {
    * @param objects finds an object that lives on this host; fails if none does
    * @throws BadArguments when the calls are malformed
    */
-  public JointTurn(Call original, Function<String, Future<ObjectVerticle>> objects) {
+  public JointTurn(Call original, Function<CallTarget, Future<ObjectVerticle>> objects) {
     super(original.data());
     this.original = original;
     this.objects = objects;
@@ -99,8 +106,8 @@ public final class JointTurn extends JoinCall {
     CallBatch.requireFew(calls.size());
     passedOn = calls.stream().flatMap(call -> call.use().stream()).flatMap(List::stream).map(Use::result)
         .collect(Collectors.toSet());
-    names = calls.stream().map(BatchedCall::object).distinct().sorted().toList();
-    if (names.isEmpty() || !names.get(0).equals(original.target().name())) {
+    targets = targetsOf(calls);
+    if (targets.isEmpty() || !targets.get(0).name().equals(original.target().name())) {
       throw new BadArguments("a batch over several objects is a call of the host; call its operation 'batch'");
     }
     original.onCancel(this::cancel);
@@ -117,15 +124,22 @@ public final class JointTurn extends JoinCall {
     return MODEL.arguments(new Object[] {calls});
   }
 
-  /** The incarnation of the object that the batch means. @throws BadArguments when it means two */
-  public static long incarnation(List<BatchedCall> calls, String object) {
-    List<Long> lives = calls.stream().filter(call -> call.object().equals(object))
-        .flatMap(call -> call.incarnation().stream()).distinct().toList();
-    if (lives.size() > 1) {
-      throw new BadArguments("the batch names two incarnations of '" + object + "', of which one is gone; get new "
+  /** The objects that these calls mean, by name. @throws BadArguments when they mean two of one name */
+  public static List<CallTarget> targetsOf(List<BatchedCall> calls) {
+    Map<String, CallTarget> targets = new TreeMap<>();
+    for (BatchedCall call : calls) {
+      targets.merge(call.object(), new CallTarget(call.object(), call.incarnation().orElse(CallTarget.ANY)),
+          JointTurn::both);
+    }
+    return List.copyOf(targets.values());
+  }
+
+  private static CallTarget both(CallTarget one, CallTarget other) {
+    if (one.incarnation() != CallTarget.ANY && other.incarnation() != CallTarget.ANY && !one.equals(other)) {
+      throw new BadArguments("the batch names two incarnations of '" + one.name() + "', of which one is gone; get new "
           + "references by name");
     }
-    return lives.isEmpty() ? CallTarget.ANY : lives.get(0);
+    return one.incarnation() == CallTarget.ANY ? other : one;
   }
 
   /** The objects that answer a call: several if it is a batch. */
@@ -151,11 +165,19 @@ public final class JointTurn extends JoinCall {
     original.toConfirm();
   }
 
+  /** A batch without a record has waited for the first object only. It must not be a dirty read of the others. */
   @Override
   protected void answered(Value result, HoldfastException failure) {
     if (madeFacts()) {
       original.markFacts();
+      answerOriginal(result, failure);
+    } else {
+      seenKept.onComplete(seen -> answerOriginal(result, seen.succeeded() ? failure : new Unavailable(
+          "the journal could not confirm the state that the batch saw: " + seen.cause().getMessage())));
     }
+  }
+
+  private void answerOriginal(Value result, HoldfastException failure) {
     if (failure == null) {
       original.succeed(result);
     } else {
@@ -173,28 +195,29 @@ public final class JointTurn extends JoinCall {
   }
 
   private void add(BatchMember member) {
-    byName.put(names.get(members.size()), member);
+    byName.put(targets.get(members.size()).name(), member);
     members.add(member);
     run(member);
   }
 
   private void joinNext() {
-    objects.apply(names.get(members.size())).onSuccess(this::ask)
+    CallTarget target = targets.get(members.size());
+    objects.apply(target).onSuccess(next -> ask(next, target))
         .onFailure(e -> giveUp(HoldfastException.ofCallNotMade(e)));
   }
 
-  private void ask(ObjectVerticle next) {
-    String name = next.runtime().name();
+  private void ask(ObjectVerticle next, CallTarget target) {
+    String name = target.name();
     try {
       if (next.runtime().isOfPlainClass()) { // it may be waiting for an object that the batch holds
         throw new BadArguments("'" + name + "' is an object of a plain class or of a worker, whose changes cannot be "
             + "undone, so it takes no batch; call it alone");
       } else if (next.lasts() != members.get(0).isDurable()) {
-        throw new BadArguments("'" + name + "' and '" + names.get(0) + "' cannot be in one batch: the journal keeps "
+        throw new BadArguments("'" + name + "' and '" + target().name() + "' cannot be in one batch: the journal keeps "
             + "only one of them, so the other would be lost alone. Make both durable, or none");
       }
-      next.dispatch(new Another(new CallData(new CallTarget(name, incarnation(calls, name)), OPERATION,
-          Arguments.none(), caller(), deadlineMs(), guard(), origin())));
+      next.dispatch(new Another(new CallData(target, OPERATION, Arguments.none(), caller(), deadlineMs(), guard(),
+          origin())));
     } catch (HoldfastException refused) {
       giveUp(refused);
     }

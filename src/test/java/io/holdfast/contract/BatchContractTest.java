@@ -7,6 +7,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Together;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Wait;
@@ -101,6 +102,32 @@ class BatchContractTest extends ContractHost {
     assertThat(await(objects.together(calls -> calls.of(objects.guarded(left, "lock", 2)).add(5)))).containsExactly(5L);
     assertThat(failureOf(objects.together(calls -> calls.of(objects.guarded(left, "lock", 1)).add(5))))
         .isInstanceOf(StaleToken.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aBatchOverSeveralObjectsMeansTheirNamesUnlessTheyArePinned(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    List<String> names = List.of("payer-" + entrance, "receiver-" + entrance);
+    SharedCounter payer = objects.counter(names.get(0));
+    SharedCounter receiver = objects.counter(names.get(1));
+    Consumer<Together> pay = calls -> {
+      calls.of(payer).add(-1);
+      calls.of(receiver).add(1);
+    };
+    assertThat(await(objects.together(pay))).containsExactly(-1L, 1L);
+    SharedCounter pinned = objects.pinned(receiver);
+    await(pinned.get());
+    await(objects.call(names.get(1), "drop"));
+    assertThat(await(objects.together(pay))).containsExactly(-2L, 1L);
+    await(objects.call(names.get(0), "drop"));
+    assertThat(await(objects.together(pay.andThen(calls -> calls.of(objects.counter(names.get(0))).get()))))
+        .as("one proxy knows the earlier object, and one the later").containsExactly(-1L, 2L, -1L);
+    assertThat(failureOf(objects.together(calls -> {
+      calls.of(payer).add(-1);
+      calls.of(pinned).add(1);
+    }))).isInstanceOf(ObjectGone.class);
+    assertThat(await(payer.get())).isEqualTo(-1);
   }
 
   @ParameterizedTest

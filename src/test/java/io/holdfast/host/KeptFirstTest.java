@@ -87,6 +87,25 @@ class KeptFirstTest {
   }
 
   @Test
+  void aBatchThatChangesNothingTellsOfItsOtherObjectsWhenTheirChangesAreKept() {
+    start();
+    create("counter", "ann");
+    create("counter", "bob");
+    journal.hold(record -> record instanceof TurnRecord);
+    call("bob", "add", 5);
+    Events.until(journal::holdsSomething, "the change");
+    DictValue ann = DictValue.of("object", "ann", "op", "get");
+    Future<Value> read = call("", "batch", List.of(ann, DictValue.of("object", "bob", "op", "get")));
+    Future<Value> refused = call("", "batch", List.of(ann, DictValue.of("object", "bob", "op", "get", "must",
+        DictValue.of("be", "==", "value", 0))));
+    afterATurnOf("ann");
+    assertThat(List.of(read, refused)).noneMatch(Future::isComplete);
+    journal.keepAll();
+    assertThat(await(read)).isEqualTo(Value.from(List.of(0, 5)));
+    assertThatThrownBy(() -> await(refused)).hasMessageContaining("the result is 5");
+  }
+
+  @Test
   void thatANameIsFreeIsToldWhenItsDropIsKept() {
     start();
     create("counter", "hits");
