@@ -20,7 +20,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.LeaderElectionManagementRequest;
@@ -79,7 +81,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private volatile Snapshots snapshots; // of the present owner
   private Replica replica;
   private volatile VoterLog voterLog; // null until this host votes
-  private volatile Throwable failure; // why the log could not be written; null if it can be
+  private final AtomicReference<Throwable> failure = new AtomicReference<>(); // of a write; null if the log works
   private volatile long failedNs; // when that was, or when the disk was tried last
   private volatile boolean reopening;
   private volatile String unreadable; // why the log cannot be read; null if it can be
@@ -176,7 +178,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
       owner.queue().goOn();
       snapshots.makeRoom();
     }
-    if (failure != null && unreadable == null && !reopening
+    if (failure.get() != null && unreadable == null && !reopening
         && System.nanoTime() - failedNs > TRY_AGAIN_MS * 1_000_000) {
       reopening = true;
       worker.execute(this::reopen);
@@ -195,11 +197,13 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
         files.cutAfter(last); // the disk may not have kept what it was told to keep after that
       }
       files.prepare(true);
+      Throwable mended = failure.get();
       addGroup(List.of());
-      failure = null;
-      log.info("the disk of {} works again, and this host completes its copy of the objects", files.directory());
+      if (failure.compareAndSet(mended, null)) { // else the log that was just opened has failed, too
+        log.info("the disk of {} works again, and this host completes its copy of the objects", files.directory());
+      }
     } catch (IOException | RuntimeException e) {
-      failure = e; // it may be another one now
+      failure.set(e); // it may be another one now
     } finally {
       failedNs = System.nanoTime();
       reopening = false;
@@ -214,7 +218,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
   /** Why this host cannot keep a copy of the objects now; empty if it can. */
   public Optional<String> problem() {
-    Throwable why = failure;
+    Throwable why = failure.get();
     return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
         : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
         : room.forCalls() ? Optional.empty() : Optional.of("its disk is full");
@@ -247,6 +251,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
   /** Makes a term of what this host has, and snapshots of it. */
   private final class Followed implements VoterLog.Events, Ownership.Terms {
+    private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
     private EntryReplay followed;
     private long followedBytes; // up to the latest snapshot
 
@@ -291,13 +296,14 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
     @Override
     public void failed(Throwable why) {
-      if (failure != null) {
+      if (hasFailed.getAndSet(true)) {
         return;
       }
       failedNs = System.nanoTime();
-      failure = why;
-      log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
-          + "disk works and has room; then it completes the copy by itself", files.directory(), why.getMessage());
+      if (failure.getAndSet(why) == null) {
+        log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
+            + "disk works and has room; then it completes the copy by itself", files.directory(), why.getMessage());
+      }
       patient.execute(() -> { // it cannot store what it would promise as an owner
         try {
           server.leaderElectionManagement(LeaderElectionManagementRequest.newPause(self, server.getId(), group,
@@ -312,7 +318,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     @Override
     public void unreadable(Throwable why) {
       unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();
-      failure = why;
+      failure.set(why);
       log.error("the log cannot be read, so this host stops to follow it: {}. If its version is right, run 'holdfast "
           + "journal check', or remove it from the cluster and add it again with an empty data directory", unreadable);
       log.debug("the log cannot be read", why);
@@ -512,7 +518,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     return on(worker, () -> {
       if (isFollowing()) {
         removeGroup();
-        failure = null;
+        failure.set(null);
         replica.begin();
       }
       return null;
@@ -542,7 +548,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
   /** Whether this host has a log. */
   public boolean isVoter() {
-    return failure != null || isFollowing();
+    return failure.get() != null || isFollowing();
   }
 
   private boolean isLeader() {
@@ -576,7 +582,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
   /** Whether a majority of voters, as far as this one knows, follows an owner. */
   public boolean hasOwner() {
-    return division().map(division -> division.getInfo().getLeaderId() != null).orElse(failure != null);
+    return division().map(division -> division.getInfo().getLeaderId() != null).orElse(failure.get() != null);
   }
 
   /** False for a moment after this host got its vote: then its log cannot be read yet. */

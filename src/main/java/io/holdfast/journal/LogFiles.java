@@ -130,6 +130,12 @@ final class LogFiles {
     }
   }
 
+  /** Forces the new place of that snapshot to the disk, after Ratis has renamed its directory. */
+  void syncInstalled() throws IOException {
+    sync(directory.resolve("sm"));
+    sync(directory);
+  }
+
   /** Puts a snapshot to use that is complete and on the disk. */
   static void finishSnapshot(Path unfinished) throws IOException {
     Files.move(unfinished, unfinished.resolveSibling(name(unfinished).replace(UNFINISHED, "")),

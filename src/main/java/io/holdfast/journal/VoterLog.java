@@ -309,6 +309,7 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
   /** The snapshot is in its place. */
   @Override
   public void reinitialize() throws IOException {
+    files.syncInstalled();
     CompletableFuture<Void> running = forgetting;
     if (running != null) {
       running.join();
