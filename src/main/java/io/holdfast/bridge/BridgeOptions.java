@@ -37,7 +37,7 @@ public final class BridgeOptions {
   /** The longest frame before authentication, several times what the handshake needs. */
   static final int STRANGER_FRAME_BYTES = 4 << 10;
 
-  final byte[] key;
+  final byte[] key; // as it was given: clients of version 0.1 prove it with what is around it
   private final NetServerOptions net;
   Users users = new Users(UsersFile.EMPTY);
   final List<Pattern> permittedInbound = new ArrayList<>();
@@ -60,10 +60,10 @@ public final class BridgeOptions {
    *     White space around a line of text is no part of it
    */
   public BridgeOptions(byte[] key) {
-    this.key = Keys.of(key);
-    if (this.key.length == 0) {
+    if (Keys.of(key).length == 0) {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
+    this.key = key.clone();
     net = VanishedPeers.notice(new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true));
   }
 

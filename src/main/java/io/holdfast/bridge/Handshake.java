@@ -7,12 +7,14 @@ import io.holdfast.host.Session;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.Keys;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -80,7 +82,12 @@ public final class Handshake {
     return prove(given, body, sharedKey, users);
   }
 
-  /** As above. @param given the challenge that the proof must answer */
+  /**
+   * As above.
+   *
+   * @param given the challenge that the proof must answer
+   * @param sharedKey a client may prove it with or without the white space around it
+   */
   public static Login prove(byte[] given, DictValue body, byte[] sharedKey, Users users) {
     byte[] nonce = bytes(body, "nonce");
     byte[] proof = bytes(body, "proof");
@@ -90,10 +97,9 @@ public final class Handshake {
     }
     // the same steps whether there is such a user or not
     Optional<Users.UserClaim> claim = user(body).map(users::claim);
-    byte[] key = claim.map(Users.UserClaim::key).orElse(sharedKey);
-    if (!AuthProof.matches(AuthProof.client(key, given, nonce), proof)) {
-      throw denied(claim.isPresent());
-    }
+    List<byte[]> keys = claim.map(user -> List.of(user.key())).orElseGet(() -> List.of(Keys.of(sharedKey), sharedKey));
+    byte[] key = keys.stream().filter(each -> AuthProof.matches(AuthProof.client(each, given, nonce), proof))
+        .findFirst().orElseThrow(() -> denied(claim.isPresent()));
     Optional<Resume> resume = Optional.empty();
     if (body.get("resume") instanceof DictValue wanted) {
       resume = Optional.of(new Resume(text(wanted, "session"), bytes(wanted, "proof")));

@@ -18,7 +18,7 @@ import java.util.HexFormat;
  *
  * @param origin the file or variable, for messages
  * @param made whether this start generated the key
- * @param asGiven with the white space that a variable has around it
+ * @param asGiven with the white space that a variable or a file has around it
  */
 record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
   static final String VARIABLE = "HOLDFAST_AUTHKEY";
@@ -44,7 +44,7 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
       }
       return new AuthKey(key.getBytes(StandardCharsets.US_ASCII), made.toString(), true);
     } catch (FileAlreadyExistsException e) {
-      return new AuthKey(read(made, "--data"), made.toString(), false);
+      return ofFile(made, "--data");
     } catch (IOException e) {
       throw new UsageException("--data: cannot write the key file '" + made + "' (" + reason(e)
           + "); give a directory that this user can write, or --authkey-file FILE");
@@ -71,7 +71,7 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
       throw new UsageException("no key: give the host's key file with --authkey-file FILE, or set " + VARIABLE
           + " (there is no '" + made + "' either, where a host in this directory would keep it)");
     }
-    return new AuthKey(read(made, "--authkey-file"), made.toString(), false);
+    return ofFile(made, "--authkey-file");
   }
 
   /** The same for the host in this directory. */
@@ -82,7 +82,7 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
   private static AuthKey given(Terminal terminal, String file, String fileSource) {
     if (file != null) {
       Path path = terminal.resolve(file);
-      return new AuthKey(read(path, fileSource), path.toString(), false);
+      return ofFile(path, fileSource);
     }
     String variable = terminal.environment().get(VARIABLE);
     if (variable == null) {
@@ -107,8 +107,13 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
 
   /** The key in a file, by the rule of {@link Keys}. */
   static byte[] read(Path file, String source) {
+    return ofFile(file, source).bytes();
+  }
+
+  private static AuthKey ofFile(Path file, String source) {
     try {
-      return Keys.read(file);
+      byte[] asGiven = Keys.withoutLineEnd(Keys.content(file));
+      return new AuthKey(Keys.of(asGiven), file.toString(), false, asGiven);
     } catch (UncheckedIOException e) {
       throw new UsageException(source + ": cannot read the key file '" + file + "': " + reason(e.getCause())
           + "; give the file that holds the key");

@@ -295,7 +295,7 @@ final class Server {
   }
 
   private HttpOptions httpOptions(Endpoint at) {
-    HttpOptions options = new HttpOptions(key.bytes()).setAddress(at.host(), at.port())
+    HttpOptions options = new HttpOptions(key.asGiven()).setAddress(at.host(), at.port())
         .setOpenMetrics(settings.flag(Setting.HTTP_OPEN_METRICS))
         .setConnections(settings.count(Setting.HTTP_CONNECTIONS)).setBodyBytes(settings.count(Setting.HTTP_BODY));
     users.ifPresent(file -> options.setUsers(file.users()));
@@ -376,7 +376,7 @@ final class Server {
   }
 
   private BridgeOptions bridgeOptions(Endpoint at) {
-    BridgeOptions options = new BridgeOptions(key.bytes()).setAddress(at.host(), at.port())
+    BridgeOptions options = new BridgeOptions(key.asGiven()).setAddress(at.host(), at.port())
         .setFrameBytes(settings.count(Setting.FRAME)).setConnections(settings.count(Setting.CONNECTIONS))
         .setCallsInFlight(settings.count(Setting.CALLS_IN_FLIGHT)).setIdleMs(settings.whole(Setting.IDLE));
     settings.permitted(Setting.PERMITTED_INBOUND).forEach(options::addInboundPermitted);

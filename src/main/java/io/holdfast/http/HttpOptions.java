@@ -36,7 +36,7 @@ public final class HttpOptions {
   /** By default arguments and results have at most 1 MiB. */
   public static final int DEFAULT_BODY_BYTES = 1 << 20;
 
-  final byte[] key;
+  final byte[] key; // as it was given: clients of version 0.1 prove it with what is around it
   private final HttpServerOptions server;
   Users users = new Users(UsersFile.EMPTY);
   URI proxy; // null if there is none
@@ -62,10 +62,10 @@ public final class HttpOptions {
    *     White space around a line of text is no part of it
    */
   public HttpOptions(byte[] key) {
-    this.key = Keys.of(key);
-    if (this.key.length == 0) {
+    if (Keys.of(key).length == 0) {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
+    this.key = key.clone();
     // A name may have 255 characters, and each up to 9 bytes in an address. Only TLS can say that HTTP/2 is wanted.
     server = new HttpServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setMaxInitialLineLength(8 << 10)
         .setTracingPolicy(TracingPolicy.IGNORE) // calls have spans of their own, and health checks need none

@@ -1,5 +1,6 @@
 package io.holdfast.pickle;
 
+import io.holdfast.value.Keys;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -30,14 +31,22 @@ public final class Seal {
   private static final int RANDOM_BYTES = 32;
 
   private final Mac keyed; // never used but as what others are copied from
+  private final Seal former; // null for most keys
 
-  private Seal(Mac keyed) {
-    this.keyed = keyed;
+  private Seal(byte[] key, Seal former) {
+    keyed = keyed(keyed(key).doFinal(LABEL));
+    this.former = former;
   }
 
-  /** Returns the seal of the shared key. */
+  /** Returns the seal of the shared key, without the white space around it. */
   public static Seal of(byte[] sharedKey) {
-    return new Seal(keyed(keyed(sharedKey).doFinal(LABEL)));
+    byte[] key = Keys.of(sharedKey);
+    return new Seal(key, key.length == sharedKey.length ? null : new Seal(sharedKey, null));
+  }
+
+  /** The seal that version 0.1 made, for which that white space was a part of the key. Null if there is none. */
+  Seal former() {
+    return former;
   }
 
   /** Returns a seal with a random secret: for other hosts, and after a restart, the sealed values are only data. */

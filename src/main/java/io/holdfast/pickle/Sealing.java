@@ -91,7 +91,8 @@ final class Sealing {
       return true;
     }
     List<Value> earlier = new EarlierSeals(seal).parts(parts);
-    return earlier != parts && isSealOf(head, foreign.type(), earlier);
+    return earlier != parts && isSealOf(head, foreign.type(), earlier)
+        || seal.former() != null && new Sealing(seal.former()).isAsSealed(foreign);
   }
 
   private boolean isSealOf(TupleValue head, String type, List<Value> parts) {

@@ -34,13 +34,16 @@ public final class Keys {
 
   /** The key in the content of a file, as a copy. May be empty. */
   public static byte[] ofContent(byte[] content) {
-    return line(content).orElseGet(() -> {
-      int length = content.length;
-      if (length > 0 && content[length - 1] == '\n') {
-        length -= length > 1 && content[length - 2] == '\r' ? 2 : 1;
-      }
-      return Arrays.copyOf(content, length);
-    });
+    return of(withoutLineEnd(content));
+  }
+
+  /** The content of a file without the line end that closes it. Version 0.1 took all of that as the key. */
+  public static byte[] withoutLineEnd(byte[] content) {
+    int length = content.length;
+    if (length > 0 && content[length - 1] == '\n') {
+      length -= length > 1 && content[length - 2] == '\r' ? 2 : 1;
+    }
+    return Arrays.copyOf(content, length);
   }
 
   /** The key in a file. Blocks, and throws what {@link #content} does. */

@@ -48,6 +48,17 @@ class SealTest {
   }
 
   @Test
+  void aValueThatWasSealedWithTheWhiteSpaceAroundAKeyStaysSealed() {
+    Seal saved = Seal.of("shared key \n".getBytes(StandardCharsets.US_ASCII));
+    byte[] pickle = Assembly.pickle("cos\nsystem\n");
+    Value sealed = read(pickle, SEAL);
+    assertThat(read(pickle, saved)).isEqualTo(sealed);
+    Value stored = read(pickle, saved.former());
+    assertThat(namesSomething(stored)).as("with another key").isFalse();
+    assertThat(read(write(stored, saved), saved)).isEqualTo(sealed);
+  }
+
+  @Test
   void whatIsSpelledByHandGoesToPythonAsData() {
     Value system = spelled("os.system", text("global"), text("os"), text("system"));
     List<Value> attempts = List.of(

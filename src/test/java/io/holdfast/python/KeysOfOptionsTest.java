@@ -4,18 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.access.Users;
+import io.holdfast.access.UsersFile;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.bridge.Handshake;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.value.DictValue;
+import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,8 +42,8 @@ class KeysOfOptionsTest {
   @Test
   void whatIsAroundATextIsNoPartOfTheKeyButAllRandomBytesAre() throws Exception {
     Path file = Files.write(directory.resolve("key"), SAVED);
-    assertThat(List.of(new BridgeOptions(SAVED), new HttpOptions(SAVED), new PythonOptions(SAVED),
-        new BridgeOptions(file), new HttpOptions(file), new PythonOptions(file)))
+    assertThat(List.of(new PythonOptions(SAVED), new BridgeOptions(file), new HttpOptions(file),
+        new PythonOptions(file)))
         .allSatisfy(options -> assertThat(options).extracting("key").isEqualTo(TEXT));
     assertThat(List.of(new ClusterOptions("127.0.0.1", 0, SAVED), new ClusterOptions("127.0.0.1", 0, file)))
         .allSatisfy(options -> assertThat(options).extracting("identity.secret").isEqualTo(TEXT));
@@ -64,6 +71,18 @@ class KeysOfOptionsTest {
     } finally {
       await(vertx.close());
     }
+  }
+
+  @Test
+  void aClientOfTheBridgeMayProveTheKeyWithOrWithoutWhatIsAroundIt() {
+    byte[] challenge = new byte[AuthProof.CHALLENGE_BYTES];
+    Function<byte[], Handshake.Login> login = key -> Handshake.prove(challenge, DictValue.of(
+        "nonce", Base64.getEncoder().encodeToString(challenge),
+        "proof", Base64.getEncoder().encodeToString(AuthProof.client(key, challenge, challenge))),
+        SAVED, new Users(UsersFile.EMPTY));
+    assertThat(login.apply(TEXT).key()).isEqualTo(TEXT);
+    assertThat(login.apply(SAVED).key()).isEqualTo(SAVED);
+    assertThatThrownBy(() -> login.apply(RANDOM)).hasMessageContaining("wrong key");
   }
 
   @Test
