@@ -2,7 +2,6 @@ package io.holdfast.cli;
 
 import io.vertx.core.Future;
 import picocli.AutoComplete;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 @Command(name = "completion", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
@@ -16,7 +15,7 @@ final class CompletionCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    terminal.out().print(AutoComplete.bash("holdfast", new CommandLine(new HoldfastCommand())));
+    terminal.out().print(AutoComplete.bash("holdfast", HoldfastCommand.line()));
     terminal.out().flush();
     return Future.succeededFuture(ExitCode.OK);
   }

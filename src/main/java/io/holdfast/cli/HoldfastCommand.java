@@ -14,10 +14,6 @@ import picocli.CommandLine.Command;
 @ApiStatus.Internal
 @Command(name = "holdfast", versionProvider = VersionText.class, mixinStandardHelpOptions = true, sortOptions = false,
     description = "Share queues, dicts, locks and objects of your own classes between processes, in any language.",
-    subcommands = {ServeCommand.class, CallCommand.class, LsCommand.class, WatchCommand.class, TopCommand.class,
-        WhoCommand.class, ClientsCommand.class, EndCommand.class, StatsCommand.class, ReloadCommand.class,
-        WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class, DemoCommand.class,
-        CompletionCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -34,6 +30,31 @@ import picocli.CommandLine.Command;
           + "connection to the host, or access denied."
     })
 public final class HoldfastCommand {
+  private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
+      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
+      StatsCommand.class, ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class,
+      JournalCommand.class, DemoCommand.class, CompletionCommand.class);
+
+  /** The command line with all commands. */
+  static CommandLine line() {
+    return line(COMMANDS);
+  }
+
+  /** Reading the options of all commands would take a fifth of each start, so it has only the one that is named. */
+  private static CommandLine lineFor(String... arguments) {
+    List<Class<?>> named = COMMANDS.stream().filter(command -> arguments.length > 0
+        && command.getAnnotation(Command.class).name().equals(arguments[0])).toList();
+    return named.isEmpty() ? line() : line(named);
+  }
+
+  private static CommandLine line(List<Class<?>> commands) {
+    CommandLine line = new CommandLine(new HoldfastCommand());
+    commands.forEach(line::addSubcommand);
+    if (commands.contains(CallCommand.class)) {
+      line.getSubcommands().get("call").setUnmatchedOptionsArePositionalParams(true); // so that -5 is an argument
+    }
+    return line;
+  }
 
   /**
    * Runs one command.
@@ -41,10 +62,9 @@ public final class HoldfastCommand {
    * @return the exit code, never a failure; {@code docs/commands.md} lists the codes
    */
   public static Future<Integer> run(Terminal terminal, String... arguments) {
-    CommandLine line = new CommandLine(new HoldfastCommand());
+    CommandLine line = lineFor(arguments);
     line.setOut(writer(terminal.out())).setErr(writer(terminal.err())).setUsageHelpWidth(110)
         .setCaseInsensitiveEnumValuesAllowed(true).setToggleBooleanFlags(false);
-    line.getSubcommands().get("call").setUnmatchedOptionsArePositionalParams(true); // so that -5 is an argument
     CommandLine.ParseResult parsed;
     try {
       parsed = line.parseArgs(arguments);

@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
@@ -41,7 +40,7 @@ public final class OperationModel {
   private final Parameters parameters;
   private final Conversion result;
   private final boolean answersWithData;
-  private final MethodHandle handle;
+  private final LazyHandle handle;
   private final int waitParameter;
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
   private final Function<Object, Object> resultReader = this::resultObject;
@@ -73,7 +72,7 @@ public final class OperationModel {
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
     int count = method.getParameterCount();
     waitParameter = IntStream.range(0, count).filter(i -> parameters().get(i).waits()).findFirst().orElse(-1);
-    handle = lookup.unreflect(method).asSpreader(Object[].class, count).asType(SPREAD);
+    handle = new LazyHandle(lookup.unreflect(method), count, SPREAD);
     Method earlier = method.isAnnotationPresent(FormerArguments.class) ? null : former(method);
     former = earlier == null ? null : new OperationModel(typeName, earlier, arguments, results, variables, lookup);
   }
@@ -205,7 +204,7 @@ public final class OperationModel {
     if (former != null && !parameters.have(arguments)) {
       return former.run(target, arguments);
     }
-    return (Object) handle.invokeExact(target, parameters.bind(arguments));
+    return (Object) handle.get().invokeExact(target, parameters.bind(arguments));
   }
 
   /** Converts what {@link #run} returned to a value. */

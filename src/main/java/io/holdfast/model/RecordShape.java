@@ -37,7 +37,7 @@ public final class RecordShape implements Conversion {
   private final StringValue[] names;
   private final Conversion[] conversions;
   private final MethodHandle[] accessors;
-  private final MethodHandle constructor;
+  private final LazyHandle constructor;
 
   /** The shape of a fact: what may be null in it is an {@code Optional}. */
   public RecordShape(Class<?> type) {
@@ -71,8 +71,8 @@ public final class RecordShape implements Conversion {
         accessors[i] = lookup.unreflect(components[i].getAccessor()).asType(ACCESSOR);
       }
       Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-      constructor = lookup.unreflectConstructor(type.getDeclaredConstructor(types))
-          .asSpreader(Object[].class, types.length).asType(CONSTRUCTOR);
+      constructor = new LazyHandle(lookup.unreflectConstructor(type.getDeclaredConstructor(types)), types.length,
+          CONSTRUCTOR);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("the record " + type.getName() + " cannot be read: " + e.getMessage(), e);
     }
@@ -123,7 +123,7 @@ public final class RecordShape implements Conversion {
       throw Conversion.not(value);
     }
     try {
-      return (Object) constructor.invokeExact(arguments);
+      return (Object) constructor.get().invokeExact(arguments);
     } catch (HoldfastException | IllegalArgumentException | Error e) {
       throw e;
     } catch (Throwable e) {

@@ -13,7 +13,7 @@ class CommandsDocumentTest {
   @Test
   void everyCommandAndOptionIsDescribed() throws Exception {
     String page = Files.readString(Path.of("docs/commands.md"));
-    for (CommandLine command : new CommandLine(new HoldfastCommand()).getSubcommands().values()) {
+    for (CommandLine command : HoldfastCommand.line().getSubcommands().values()) {
       String section = page.replaceAll("(?s).*\n## " + command.getCommandName() + "\n(.*?)(\n## .*|$)", "$1");
       assertThat(section).as("a section '## %s'", command.getCommandName()).isNotEqualTo(page);
       for (CommandLine nested : command.getSubcommands().values()) {
