@@ -344,6 +344,8 @@
           <argLine>${test.jvm.options}</argLine>
           <!-- many tests wait for disks, processes and timers: three at a time keep two processors busy -->
           <forkCount>3</forkCount>
+          <!-- the same order everywhere, with short classes last: no processor idles beside a long one -->
+          <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <holdfast.jar>${run.jar}</holdfast.jar>

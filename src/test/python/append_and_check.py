@@ -23,11 +23,14 @@ class Appending:
         self.count = items.__len__()
         self.latest_start = 0
         self.longest = 0
+        self.busy_until = 0
 
     def run(self):
         try:
             while True:
                 self.step()
+                if time.monotonic() > self.busy_until:
+                    time.sleep(0.05)  # hosts that start need the processors
         except Exception:
             traceback.print_exc()
             print("failed after", self.count, flush=True)
@@ -48,6 +51,7 @@ class Appending:
     def after(self, moment):
         with self.answered:
             self.answered.wait_for(lambda: self.latest_start > moment)
+            self.busy_until = time.monotonic() + 0.5  # a fault follows, and should meet a call
             return "%d %d" % (self.count, self.longest * 1000)
 
 

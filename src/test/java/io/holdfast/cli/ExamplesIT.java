@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples do what their READMEs say. */
 class ExamplesIT {
   private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
-  private static final String CLASSPATH = System.getProperty("java.class.path");
 
   @TempDir
   Path directory;
@@ -28,9 +28,8 @@ class ExamplesIT {
   }
 
   private HoldfastProcess startJava(String file, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Dio.netty.jfr.enabled=false", "-Dlogback.configurationFile=" + Path.of("conf/logback.xml").toAbsolutePath(),
-        "-cp", CLASSPATH, EXAMPLES.resolve(file).toString()));
+    List<String> command = HostJvm.java("-Dlogback.configurationFile=" + Path.of("conf/logback.xml").toAbsolutePath());
+    command.add(EXAMPLES.resolve(file).toString());
     command.addAll(List.of(arguments));
     return HoldfastProcess.startCommand(directory, Map.of(), command);
   }

@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
 
 /** A real {@code holdfast} process, as a user starts one. */
 public final class HoldfastProcess implements AutoCloseable {
-  private static final long DEADLINE_S = 60;
+  /** For a run of Maven, which may have to download its plugins. */
+  static final long BUILD_S = 600;
+  private static final long DEADLINE_S = 120;
   /** What follows such a warning: an exception with the place of the thread. */
   private static final Pattern BLOCKED = Pattern.compile("\\tat |io\\.vertx\\.core\\.VertxException: Thread blocked");
   private static final String NO_MORE = "\0"; // no process prints that

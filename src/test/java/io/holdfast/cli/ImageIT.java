@@ -32,7 +32,7 @@ class ImageIT {
   }
 
   private void require(Path where, String... command) throws Exception {
-    Ended ended = run(where, command);
+    Ended ended = HoldfastProcess.startCommand(where, Map.of(), List.of(command)).ended(HoldfastProcess.BUILD_S);
     assertThat(ended.code()).as("%s", ended).isZero();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import java.io.File;
 import java.io.IOException;
@@ -79,8 +80,7 @@ class JavaArtifactIT {
     writeProject("", "<dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>"
         + version("vertx") + "</version></dependency><dependency><groupId>io.holdfast</groupId>"
         + "<artifactId>holdfast</artifactId><version>" + ownVersion() + "</version></dependency>", RULES);
-    Ended checked = shell(Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + repository()), "mvn -B enforcer:enforce")
-        .ended();
+    Ended checked = shell(withOwnRepository(), "mvn -B enforcer:enforce").ended(HoldfastProcess.BUILD_S);
     assertThat(checked.code()).as("%s", checked).isZero();
     assertThat(String.join("\n", checked.out())).contains("DependencyConvergence passed",
         "RequireUpperBoundDeps passed");
@@ -108,8 +108,8 @@ class JavaArtifactIT {
     writeProject(managed, dependency, "");
     assertThat(commands).hasSize(2);
 
-    Map<String, String> own = Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + repository());
-    Ended copied = shell(own, commands.get(0)).ended();
+    Map<String, String> own = withOwnRepository();
+    Ended copied = shell(own, commands.get(0)).ended(HoldfastProcess.BUILD_S);
     assertThat(copied.code()).as("%s", copied).isZero();
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
         "--python", "off")) {
@@ -127,13 +127,17 @@ class JavaArtifactIT {
           Files.readString(Path.of("examples/java-employee", program)).replace("7875", port));
     }
     Files.writeString(directory.resolve("key"), "a-key-that-both-programs-have");
-    String java = "java -cp 'target/dependency/*' ";
+    String java = "java " + HostJvm.SHORT_LIVED + " -cp 'target/dependency/*' ";
     try (HoldfastProcess host = shell(Map.of(), java + "EmployeeHost.java key")) {
       assertThat(host.awaitLine("")).isEqualTo("bob is at port " + port);
       Ended client = shell(Map.of(), java + "EmployeeClient.java key").ended();
       assertThat(client.out()).as("%s", client).containsExactly("bob earns 1100.0");
       assertThat(host.terminate().ended().out()).containsExactly("bob is at port " + port);
     }
+  }
+
+  private Map<String, String> withOwnRepository() throws IOException {
+    return Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED + " -Dmaven.repo.local=" + repository());
   }
 
   private HoldfastProcess shell(Map<String, String> environment, String command) throws IOException {

@@ -8,6 +8,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.DictValue;
@@ -42,9 +43,9 @@ class WorkerExamplesIT {
 
   @Test
   void aWorkerInJava() throws Exception {
-    assertServes(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Dlogback.configurationFile=" + Path.of("conf/logback.xml").toAbsolutePath(), "-cp",
-        System.getProperty("java.class.path"), EXAMPLE.resolve("ThermometerWorker.java").toString());
+    List<String> command = HostJvm.java("-Dlogback.configurationFile=" + Path.of("conf/logback.xml").toAbsolutePath());
+    command.add(EXAMPLE.resolve("ThermometerWorker.java").toString());
+    assertServes(command.toArray(String[]::new));
   }
 
   private void assertServes(String... program) throws Exception {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,26 +199,23 @@ class ClusterCommandIT {
   }
 
   private void awaitVote(HostProcess at, HostProcess host) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    while (!votes(at, host)) {
-      assertThat(System.nanoTime()).as("%s votes in time", host).isLessThan(end);
-    }
+    until(host + " votes", () -> votes(at, host));
   }
 
   private void awaitAway(HostProcess at, HostProcess host) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    while (described(at, host).getBoolean("present")) {
-      assertThat(System.nanoTime()).as("the cluster notices in time that %s is away", host).isLessThan(end);
-    }
+    until("the cluster notices that " + host + " is away", () -> !described(at, host).getBoolean("present"));
   }
 
   private void awaitStatus(HostProcess at, String text) throws Exception {
+    until("the status says '" + text + "'", () -> run(at, "status").text().contains(text));
+    assertThat(run(at, "status").code()).isEqualTo(1);
+  }
+
+  private void until(String what, Callable<Boolean> isSo) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    Printed status = run(at, "status");
-    while (!status.text().contains(text)) {
-      assertThat(System.nanoTime()).as("the status says '%s' in time, not %s", text, status).isLessThan(end);
-      status = run(at, "status");
+    while (!isSo.call()) {
+      assertThat(System.nanoTime()).as(() -> what + " in time\n" + cluster.logs()).isLessThan(end);
+      Calls.await(vertx.timer(200), "the next look"); // the hosts need the processors
     }
-    assertThat(status.code()).isEqualTo(1);
   }
 }

@@ -14,7 +14,12 @@ import java.util.concurrent.TimeUnit;
  * answer shows whether something acknowledged was lost, ran twice, or came from an old state.
  */
 final class CountingClient implements AutoCloseable {
-  private static final long AFTER_FAILURE_MS = 50;
+  private static final long PAUSE_MS = 50;
+  /**
+   * A test awaits an answer right before it causes a fault. For so long afterwards, a call is under way at any moment.
+   * Later the client pauses between calls: hosts that start need the processors.
+   */
+  private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long LONGEST_SILENCE_S = 90;
   private static final int MOST_FAILURES = 10; // to remember
 
@@ -23,6 +28,7 @@ final class CountingClient implements AutoCloseable {
   private final SharedCounter counter;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
+  private volatile long awaitedNs = System.nanoTime();
 
   // guarded by this
   private final List<String> failures = new ArrayList<>();
@@ -52,6 +58,9 @@ final class CountingClient implements AutoCloseable {
       } catch (InterruptedException | AssertionError e) {
         failed(adds, e);
       }
+      if (System.nanoTime() - awaitedNs > BUSY_NS) {
+        pause();
+      }
     }
   }
 
@@ -76,8 +85,12 @@ final class CountingClient implements AutoCloseable {
       unknown += mayHaveRun ? 1 : 0;
       notifyAll();
     }
+    pause();
+  }
+
+  private void pause() {
     try {
-      stopped.await(AFTER_FAILURE_MS, TimeUnit.MILLISECONDS);
+      stopped.await(PAUSE_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       stopped.countDown();
     }
@@ -92,7 +105,8 @@ final class CountingClient implements AutoCloseable {
         throw new AssertionError(name + " got no answer within " + LONGEST_SILENCE_S + " s: " + this);
       }
     }
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
+    awaitedNs = System.nanoTime();
+    return TimeUnit.NANOSECONDS.toMillis(awaitedNs - from);
   }
 
   /** What was acknowledged last. */

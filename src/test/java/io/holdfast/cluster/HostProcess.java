@@ -57,7 +57,7 @@ public final class HostProcess {
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
-    List<String> command = HostJvm.command("-Xmx256m");
+    List<String> command = HostJvm.commandInCluster("-Xmx256m");
     if (!patches.isEmpty()) {
       command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? patches + File.pathSeparator + each : each);
     }

@@ -18,6 +18,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.host.Session;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -32,7 +33,6 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
@@ -69,12 +69,10 @@ class TwoNodesIT {
     plain = cluster.vertx();
     await(survivor.create("lock", LOCK, DictValue.of()), "a lock");
     await(survivor.create("lock", LEASED_LOCK, DictValue.of()), "a lock");
-    List<String> command = new ArrayList<>(List.of(new File(System.getProperty("java.home"), "bin/java").getPath()));
+    List<String> command = HostJvm.java("-Xmx256m");
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-D"))
         .forEach(command::add);
-    command.addAll(List.of("-Xmx256m", "-Dio.netty.jfr.enabled=false", "-cp",
-        System.getProperty("surefire.real.class.path", System.getProperty("java.class.path")), NodeMain.class.getName(),
-        cluster.invitation(), QUEUE, LOCK, LEASED_LOCK));
+    command.addAll(List.of(NodeMain.class.getName(), cluster.invitation(), QUEUE, LOCK, LEASED_LOCK));
     other = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     String[] ready = CompletableFuture.supplyAsync(this::readyLine).get(60, TimeUnit.SECONDS).split(" ");
     otherNode = ready[1];

@@ -18,6 +18,8 @@ import java.util.List;
 public final class HostJvm {
   /** A property for benchmarks: hosts get the compiler and the collector of {@code holdfast serve}. */
   public static final String AS_SERVED = "holdfast.as.served";
+  /** Options for any other JVM that ends soon. */
+  public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String JAR = System.getProperty("holdfast.jar", ""); // empty while unit tests run
   public static final String CLASS_PATH = JAR.isEmpty() ? System.getProperty("java.class.path")
@@ -29,17 +31,33 @@ public final class HostJvm {
 
   /** The command {@code holdfast}, without its arguments. @param options more of them for the JVM */
   public static List<String> command(String... options) {
+    List<String> command = java(options);
+    command.add("io.holdfast.Main");
+    return command;
+  }
+
+  /** The same for a host whose cluster has no other nodes than such hosts. */
+  public static List<String> commandInCluster(String... options) {
+    List<String> command = command(options);
+    if (!Boolean.getBoolean(AS_SERVED)) { // Hazelcast moves its 271 partitions whenever a host comes or goes
+      command.add(1, "-Dhazelcast.partition.count=13");
+    }
+    return command;
+  }
+
+  /** The command {@code java} for any program that uses Holdfast, up to the program's class or source file. */
+  public static List<String> java(String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));
     command.addAll(OPTIONS);
     command.addAll(List.of(options));
-    command.addAll(List.of("-cp", CLASS_PATH, "io.holdfast.Main"));
+    command.addAll(List.of("-cp", CLASS_PATH));
     return command;
   }
 
   private static List<String> options() {
     List<String> options = new ArrayList<>(List.of("-Dio.netty.jfr.enabled=false"));
     if (!Boolean.getBoolean(AS_SERVED)) {
-      options.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+      options.addAll(List.of(SHORT_LIVED.split(" ")));
     }
     if (!JAR.isEmpty()) {
       Path archive = Path.of(JAR).resolveSibling("class-archive");
