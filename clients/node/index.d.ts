@@ -7,7 +7,7 @@ export * from './types.js';
 export type Integer = number | bigint;
 
 export interface ConnectOptions {
-  /** The host's shared key, or that of the user. Line ends around it are not part of it. */
+  /** The host's shared key, or that of the user. White space and a byte order mark around it do not count. */
   key?: string | Uint8Array;
   /** The file with the key, if there is no `key`. `holdfast serve` writes it to data/authkey. */
   keyFile?: string | URL;
@@ -72,7 +72,7 @@ export interface Holdfast extends Types {
   close(): Promise<void>;
 }
 
-/** Gives an object for a batch: its calls become parts of the batch. */
+/** Gives an object for a batch: its calls become parts of the batch. If it has a guard, the whole batch has. */
 export interface Together {
   <T extends SharedObject>(object: T): T;
   /** Requires something of a result. If it is not so, the batch changes nothing and rejects. Returns the result. */

@@ -35,14 +35,25 @@ function referenceTo({ name, type, incarnation }) {
   return new Reference(name, type, incarnation);
 }
 
-/** Line ends and a byte order mark around a key are not part of it: they come from the file that it was in. */
+/** What the host takes for white space. That of trim() also has spaces that do not break a line. */
+const SPACE = /[\t-\r\x1c-\x20\u1680\u2000-\u2006\u2008-\u200a\u2028\u2029\u205f\u3000]/;
+
+/**
+ * The host's rule. A byte order mark and white space around a text do not belong to it: editors add them. Random bytes
+ * may end like white space, so they lose only one line end.
+ */
 function keyOf(given) {
-  const isLineEnd = (byte) => byte === 10 || byte === 13;
-  let from = given.indexOf('\ufeff') === 0 ? 3 : 0;
-  let to = given.length;
-  while (from < to && isLineEnd(given[from])) from++;
-  while (from < to && isLineEnd(given[to - 1])) to--;
-  return given.subarray(from, to);
+  const text = given.toString();
+  if (Buffer.from(text).equals(given)) {
+    let from = text.startsWith('\ufeff') ? 1 : 0;
+    let to = text.length;
+    while (from < to && SPACE.test(text[from])) from++;
+    while (from < to && SPACE.test(text[to - 1])) to--;
+    const key = text.slice(from, to);
+    if (!/\p{Cc}/u.test(key)) return Buffer.from(key);
+  }
+  if (given.at(-1) !== 10) return given;
+  return given.subarray(0, given.at(-2) === 13 ? -2 : -1);
 }
 
 /** Opens a session at the first of the hosts that answers. */
@@ -126,4 +137,4 @@ for (const type of Object.keys(TYPES)) {
   }
 }
 
-module.exports = { Holdfast, connect, openSession };
+module.exports = { Holdfast, connect, keyOf, openSession };

@@ -136,7 +136,8 @@ class Link {
   /** Why the host would refuse this frame; undefined if it takes it. */
   refusal(text) {
     if (3 * text.length <= this.#longest || Buffer.byteLength(text) <= this.#longest) return undefined;
-    return `it takes ${Buffer.byteLength(text)} bytes, and a frame has at most ${this.#longest}`;
+    return `it takes ${Buffer.byteLength(text)} bytes, and a frame has at most ${this.#longest}. `
+      + "Send less, or raise the host's setting limits.bridge.frameBytes";
   }
 
   /** Sends a frame, together with all others of this turn of the event loop. */

@@ -14,6 +14,9 @@ const CALL = Symbol('call');
 /** What a proxy means. */
 const TARGET = Symbol('target');
 
+/** The hold that guards the calls of a proxy; undefined if there is none. */
+const GUARD = Symbol('guard');
+
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
   constructor(name, parameters) {
@@ -138,6 +141,10 @@ class Caller {
     return new Caller(this.#session, this.#holder, { ...this.#terms, ...terms });
   }
 
+  get guard() {
+    return this.#terms.guard;
+  }
+
   async call(target, operation, given, args = operation.encode(given)) {
     const madeMs = performance.now();
     const { signal, guard, timeout = operation.timeout(given) } = this.#terms;
@@ -165,7 +172,9 @@ class Caller {
           hold?.learn(result, madeMs);
           return result;
         } catch (error) {
-          if (!(error instanceof errors.ObjectGone && call.at) || error === gone?.error) throw error;
+          const isGone = error instanceof errors.ObjectGone
+            || (error instanceof errors.NoSuchObject && this.#terms.hasIncarnations); // of a batch's objects
+          if (!(isGone && call.at) || error === gone?.error) throw error;
           if (target.isByName) target.renew(call.at);
           const hasWaited = waits && !cameLate(error);
           if (call.repeatedMs !== undefined && !hasWaited && operation !== COMMON.facts) {
@@ -230,6 +239,10 @@ class SharedObject {
 
   get [TARGET]() {
     return this.#target;
+  }
+
+  get [GUARD]() {
+    return this.#caller.guard;
   }
 
   [CALL](operation, given, args) {
@@ -300,4 +313,4 @@ class SharedObject {
   }
 }
 
-module.exports = { CALL, Caller, Operation, SharedObject, TARGET, Target };
+module.exports = { CALL, Caller, GUARD, Operation, SharedObject, TARGET, Target };

@@ -1,5 +1,6 @@
 'use strict';
-const { CALL, TARGET } = require('./shared-object.js');
+const { errors } = require('./errors.js');
+const { CALL, GUARD, TARGET } = require('./shared-object.js');
 
 /** The arguments of a call: by position, or by name if one before others is left out. */
 function argumentsOf({ parameters }, given) {
@@ -9,10 +10,44 @@ function argumentsOf({ parameters }, given) {
   return Object.fromEntries(args.flatMap((each, i) => (each === undefined ? [] : [[parameters[i], each]])));
 }
 
+/**
+ * The calls with their objects, which are found or made first. Each has its incarnation, so that a repeat cannot reach
+ * the next object of a name. The host takes one for each name: that of a proxy which means one object, else the latest.
+ */
+async function withObjects(calls) {
+  const references = await Promise.all(calls.map(({ target }) => new Promise((resolve, reject) => {
+    target.use(resolve, reject);
+  })));
+  const lives = new Map();
+  for (const { name, incarnation } of references) {
+    if (!(lives.get(name) > incarnation)) lives.set(name, incarnation);
+  }
+  references.forEach(({ name, incarnation }, i) => calls[i].target.isByName || lives.set(name, incarnation));
+  const named = references.map(({ name, incarnation }, i) => (
+    { object: name, ...calls[i].call, incarnation: calls[i].target.isByName ? lives.get(name) : incarnation }));
+  return { references, named };
+}
+
+/** Sends the batch, and a new one if it did not run because a name has another object now. */
+async function run(host, calls) {
+  for (let sent = await withObjects(calls); ;) {
+    try {
+      return await host.batch(sent.named);
+    } catch (error) { // a repeat that may have run has ended with Unknown
+      if (!(error instanceof errors.ObjectGone || error instanceof errors.NoSuchObject)) throw error;
+      const { references, named } = sent;
+      calls.forEach(({ target }, i) => target.isByName && target.renew(references[i]));
+      sent = await withObjects(calls);
+      if (sent.named.every(({ incarnation }, i) => incarnation === named[i].incarnation)) throw error;
+    }
+  }
+}
+
 /** Runs the calls that `record` makes as one: all of them take effect, or none. */
 async function together(host, record) {
   const calls = [];
   const numbers = new Map(); // of the calls, by the promises of their results
+  let guard;
   let send;
   const sent = new Promise((resolve) => {
     send = resolve;
@@ -37,20 +72,21 @@ async function together(host, record) {
     return answer;
   }
 
-  const of = (object) => Object.create(object, {
-    [CALL]: { value: (operation, given) => add(object[TARGET], operation, given) },
-  });
+  const of = (object) => {
+    const own = object[GUARD];
+    if (own && guard && (own.lock !== guard.lock || own.token !== guard.token)) {
+      throw new TypeError('one lock guards a batch; pass proxies that are guarded by the same one');
+    }
+    guard ??= own;
+    return Object.create(object, { [CALL]: { value: (operation, given) => add(object[TARGET], operation, given) } });
+  };
   of.must = (answer, be, value) => {
     if (!numbers.has(answer)) throw new TypeError('pass what a call of the batch returned');
     calls[numbers.get(answer)].call.must = { be, value };
     return answer;
   };
   record(of);
-  const results = Promise.all(calls.map(({ target, call }) => new Promise((resolve, reject) => {
-    target.use(({ name, incarnation }) => {
-      resolve({ object: name, ...call, ...(target.isByName ? {} : { incarnation }) });
-    }, reject);
-  }))).then((named) => host.batch(named));
+  const results = run(host.with({ guard, hasIncarnations: true }), calls);
   send(results);
   send = undefined;
   return results;

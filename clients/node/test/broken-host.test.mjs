@@ -194,7 +194,8 @@ test('more calls than the host takes at a time wait for their turn', async () =>
 test('a call that is too large for a frame fails alone', async () => {
   const there = await host((frame, connection) => connection.answer(frame, { result: 1 }), { frame: 1_000 });
   const holdfast = await client(there);
-  await assert.rejects(counter(holdfast).add('x'.repeat(1_000)), errors.TooLarge);
+  await assert.rejects(counter(holdfast).add('x'.repeat(1_000)),
+    { code: 'TooLarge', message: /limits\.bridge\.frameBytes/ });
   assert.equal(await counter(holdfast).add(), 1);
 });
 
@@ -242,7 +243,7 @@ test('the address of something else, a wrong key and nobody at all', async () =>
 
 test('what a file has around the key is not part of it', async () => {
   const { address } = await host(silent);
-  for (const key of [`${KEY}\n`, `\ufeff${KEY}\r\n`, Buffer.from(`${KEY}\r\n`)]) {
+  for (const key of [` ${KEY}\t\n`, `\ufeff${KEY}\r\n`, Buffer.from(`${KEY}\r\n`)]) {
     await (await connect(address, { key })).close();
   }
   const keyFile = join(await mkdtemp(join(tmpdir(), 'holdfast-')), 'authkey');

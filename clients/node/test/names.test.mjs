@@ -8,10 +8,19 @@ let host;
 let holdfast;
 let objects; // by name: {type, incarnation, value}
 let incarnations;
+let batches; // that have come
+let missing; // the code with which a batch fails if an object is gone
 let behind; // what to do before a call is answered, once
 
 function operate(frame) {
   const { op, args, incarnation } = frame.body;
+  if (op === 'batch') {
+    batches.push(frame.body);
+    if (args[0].some((call) => call.incarnation && call.incarnation !== objects[call.object]?.incarnation)) {
+      throw new errors[missing]('one of the objects is gone');
+    }
+    return args[0].map((call) => ++objects[call.object].value);
+  }
   if (frame.address === 'holdfast.objects') {
     const [type, name] = op === 'find' ? [undefined, ...args] : args;
     if (!objects[name] && op === 'find') throw new errors.NoSuchObject(`no object is called '${name}'`);
@@ -35,6 +44,8 @@ function operate(frame) {
 beforeEach(async () => {
   objects = {};
   incarnations = 0;
+  batches = [];
+  missing = 'ObjectGone';
   behind = undefined;
   host = await ScriptedHost.start((frame, connection) => {
     if (!frame.body?.op) return;
@@ -105,6 +116,45 @@ test('a repeated call never runs on the next object', async () => {
   await assert.rejects(hits.add(), errors.Unknown);
   assert.equal(objects.hits, undefined);
   assert.equal(await hits.add(), 1);
+});
+
+const addToAll = (...counters) => holdfast.batch((together) => counters.forEach((each) => together(each).add()));
+
+for (const code of ['ObjectGone', 'NoSuchObject']) {
+  test(`a batch goes on at the next objects of its names after ${code}`, async () => {
+    missing = code;
+    const [hits, same, other] = ['hits', 'hits', 'other'].map((name) => holdfast.counter(name));
+    const pinned = hits.with({ pinned: true });
+    assert.deepEqual(await addToAll(hits, same, pinned, other), [1, 2, 3, 1]);
+    delete objects.hits;
+    assert.deepEqual(await addToAll(hits, other), [1, 2]);
+    assert.deepEqual(await addToAll(same, hits), [2, 3]);
+    await assert.rejects(addToAll(hits, pinned), { code });
+  });
+
+  test(`a repeated batch that meets ${code} never runs on the next object`, async () => {
+    missing = code;
+    const hits = holdfast.counter('hits');
+    await hits.add();
+    behind = (_, connection) => {
+      objects.hits = { type: 'counter', incarnation: 50, value: 0 };
+      connection.socket.destroy();
+      return true;
+    };
+    await assert.rejects(addToAll(hits), errors.Unknown);
+    assert.deepEqual(await addToAll(hits), [1]);
+  });
+}
+
+test('the guard of a proxy guards the batch', async () => {
+  const [stock, other] = [holdfast.counter('stock'), holdfast.counter('other')];
+  const loss = new AbortController();
+  const guarded = stock.with({ guard: { lock: 'l', token: 3, signal: loss.signal } });
+  await addToAll(other, guarded);
+  await assert.rejects(addToAll(guarded, other.with({ guard: { lock: 'l', token: 4 } })), /one lock guards a batch/);
+  loss.abort(new errors.StaleToken('the lock is lost'));
+  await assert.rejects(addToAll(guarded), errors.StaleToken);
+  assert.deepEqual(batches.map(({ guard }) => guard), [{ lock: 'l', token: 3 }]);
 });
 
 test('a call that waited in the object ends with it', async () => {
