@@ -17,9 +17,11 @@ from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, classes
 from .aio_proxy import Found, Proxy, pinned
 from .calls import batch, guarded, watch, within
-from .errors import HoldfastError
-from .manager import Registry, key_of
-from .protocol import Address, Settings, addresses_of
+from .errors import Denied, HoldfastError
+from .keys import given_key, trimmed
+from .locks import WORKERS
+from .manager import Registry
+from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
 from .together import Together
 from .values import Reference, encoded
@@ -61,6 +63,10 @@ class _Objects(Objects):
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         return self._make(typeid, {"args": list(args), "named": named})
 
+    def _is_offered(self, typeid: str) -> bool:
+        """Whether a worker had a class of this name when the manager connected: a proxy is made without waiting."""
+        return typeid in self._line.offered
+
     def _acting(self, parties: int, action: Any, timeout: Optional[float]) -> Any:
         raise TypeError("a barrier for asyncio has no action; let the party for which wait() returns 0 run it")
 
@@ -83,12 +89,13 @@ class Manager(Registry, _Objects):
                  lease: float = 10.0, patience: float = 30.0,
                  instances: Optional[bool] = None, name: str = "", idle: Optional[float] = None) -> None:
         self._host: Any = None  # a private one
+        self._given = b"" if address is None else given_key(authkey)
         settings = Settings((), b"", user, tls, lease, patience, bool(instances), address is None, name,
                             idle)
         if address is None:
             settings = settings._replace(instances=instances is not False)
         else:
-            settings = settings._replace(addresses=addresses_of(address), key=key_of(authkey))
+            settings = settings._replace(addresses=addresses_of(address), key=trimmed(self._given))
         self._line = Connection(settings)
 
     @property
@@ -137,15 +144,34 @@ class Manager(Registry, _Objects):
             self._host = await asyncio.get_running_loop().run_in_executor(None, PrivateHost)
             self._line.at(addresses_of(self._host.bridge), self._host.key)
         try:
-            await self._line.open()
+            await self._open()
             if self._host is not None and self._office is not None:
                 await asyncio.get_running_loop().run_in_executor(None, self._host.work, None, type(self)._registered)
+            if self._asks_workers:
+                await self._ask_workers()
         except BaseException:
             await self.shutdown()
             raise
         return self
 
     start = connect
+
+    async def _open(self) -> None:
+        line = self._line
+        try:
+            await line.open()
+        except Denied:
+            if self._given in (b"", line.settings.key):
+                raise
+            line.loop = None  # a host of an earlier version may have the key with all that is around it
+            line.at(line.settings.addresses, self._given)
+            await line.open()
+
+    async def _ask_workers(self) -> None:
+        try:
+            self._line.offered = tuple((await self._line.call(prefix_of(WORKERS), "offered", '"'))["classes"])
+        except (LookupError, Denied):
+            pass  # no workers, at least for this user
 
     async def join(self, timeout: Optional[float] = None) -> None:
         """Does nothing: shutdown() waits."""

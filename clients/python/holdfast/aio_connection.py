@@ -15,6 +15,8 @@ from .sync import CONNECT_S, LASTS_S, LONGEST_PAUSE_S
 from .streams import QUIET_S, readable
 from .values import Opener, Reference
 
+PROGRESS_BYTES = 1_000  # so much of a long frame is a sign of life: the whole may take longer than a host may be silent
+
 
 class _Stream(asyncio.Protocol):
     """One TCP connection."""
@@ -23,6 +25,7 @@ class _Stream(asyncio.Protocol):
         self.connection, self.frames = connection, Frames()
         self.answers: Optional["asyncio.Queue[Any]"] = asyncio.Queue()  # of the handshake, and what went wrong with it
         self.transport: Any = None
+        self.unsent = 0  # bytes, at the last tick
 
     def connection_made(self, transport: Any) -> None:
         self.transport = transport
@@ -30,6 +33,8 @@ class _Stream(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         try:
             if self.answers is None:
+                if len(data) >= PROGRESS_BYTES:
+                    self.connection.heard = time.monotonic()
                 self.connection.received(self.frames.feed(data))
             else:
                 for frame in self.frames.feed(data):
@@ -78,6 +83,7 @@ class Connection:
         self.loop: Any = None
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
+        self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
         self.away_since: Optional[float] = time.monotonic()
         self.heard = 0.0
@@ -251,6 +257,12 @@ class Connection:
         elif self.stream is not None:
             self._write(cancel(call))
 
+    def cancel(self, call: Call) -> None:
+        """Asks the host to cancel a call that was sent. The call itself says whether that was in time."""
+        call.abandoned = True  # if there is no connection now, the next one hears of it
+        if self.stream is not None:
+            self._write(cancel(call))
+
     def _undo(self, call: Call) -> None:
         """Has the host take back what a call did. That is repeated until it has happened, or the session has ended."""
         undone = None if call.error is not None or self.closed else undo_of(call, self.session)
@@ -361,7 +373,7 @@ class Connection:
                     raise EOFError("it closed the connection")
                 stream.transport.write(steps.send(answer))
         except StopIteration as done:
-            stream.answers = None
+            stream.answers, stream.frames.longest = None, self.session.longest_answer
             return bool(done.value)
 
     def broken(self, stream: _Stream) -> None:
@@ -414,6 +426,9 @@ class Connection:
         self._fail(lambda call: session.overdue(call, self.away_since))
         silence = self._silence()
         if self.stream is not None:
+            before, self.stream.unsent = self.stream.unsent, self.stream.transport.get_write_buffer_size()
+            if self.stream.unsent <= before - PROGRESS_BYTES:  # the host reads, and a ping waits behind the rest
+                self.heard = now
             if now - max(self.heard, session.pinged) > silence:
                 self.stream.transport.abort()
             elif session.should_ping(silence):

@@ -1,13 +1,15 @@
 """Many calls at a time from asyncio, without waiting for each answer."""
 import asyncio
+from collections import deque
 from functools import partial
-from typing import Any, Callable, Dict, Generator, List, Optional, Type
+from typing import Any, Callable, Deque, Dict, Generator, List, Optional, Type
 
 from .aio_proxy import FIELDS, Proxy
-from .pipelines import _raise
-from .protocol import Call
+from .pipelines import _raise, can_be_given_up, given_up
+from .protocol import Call, takes
 
 MOST_UNSEEN = 1_000  # answers, before it is worth a look which of them have come
+MOST_KEPT = 500  # items that can still go back while the end of a block waits for more; the host remembers each
 
 
 class Answer:
@@ -20,12 +22,31 @@ class Answer:
     async def result(self) -> Any:
         """Waits for the result, or raises the error of the call."""
         self._seen = True
-        return await self._received()
-
-    async def _received(self) -> Any:
-        if self._get is None:
-            await asyncio.shield(self._call.wake)
+        await self._arrived()
         return self._open()
+
+    async def _arrived(self) -> None:
+        if self._get is None and not self._call.done:
+            try:
+                await asyncio.shield(self._call.wake)
+            except asyncio.CancelledError:
+                self._give_up()
+                raise
+
+    def _give_up(self) -> None:
+        """Cancels the call, and undoes it if it has taken something that the program has not received."""
+        if self._get is None and can_be_given_up(self._call):
+            self._get = partial(_raise, given_up(self._call))
+            self._call.wake.cancel()
+            self._line._abandon(self._call)
+
+    def _stop_waiting(self) -> None:
+        """Ends a call that waits for an item. One that has got its item keeps it."""
+        if takes(self._call) and not self._call.done:
+            if self._call.sent:
+                self._line.cancel(self._call)
+            else:
+                self._give_up()
 
     def _open(self) -> Any:
         if self._get is None:
@@ -64,6 +85,11 @@ class _Later(Proxy):
         call = Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         return self._pipeline._sent(self._line, call)  # type: ignore[attr-defined]
 
+    def _with(self, **changes: Any) -> Any:
+        other: Any = super()._with(**changes)
+        other._pipeline = self._pipeline  # type: ignore[attr-defined]
+        return other
+
 
 _later: Dict[Type[Proxy], Any] = {}
 
@@ -77,7 +103,9 @@ class Pipeline:
         print(await price)
 
     Calls of one object run in their order. At the end, the block waits for all answers, and raises the first error that
-    nobody has asked for. Locks belong to a task that waits for them, and so have no place here."""
+    nobody has asked for. Locks belong to a task that waits for them, and so have no place here.
+
+    If the task is cancelled, so are the calls. Items that it has not received go back."""
 
     def __init__(self) -> None:
         self._answers: List[Answer] = []
@@ -111,13 +139,32 @@ class Pipeline:
         return self
 
     async def __aexit__(self, *error: Any) -> None:
-        first: Optional[Exception] = None
-        for answer in self._answers:
-            if not answer._seen:
-                try:
-                    await answer._received()
-                except Exception as failure:
-                    first = first or failure
-        self._answers = []
-        if first is not None and error[0] is None:
-            raise first
+        answers, self._answers = self._answers, []
+        try:
+            if isinstance(error[1], (asyncio.CancelledError, KeyboardInterrupt)):
+                return
+            if error[0] is not None:  # nobody would use an item
+                for answer in answers:
+                    if not answer._seen:
+                        answer._stop_waiting()
+            await _all_arrived(answers)
+            failed = [answer for answer in answers if not answer._is_over() and not answer._seen]
+        finally:
+            for answer in answers:
+                if not answer._seen:
+                    answer._give_up()
+        if failed and error[0] is None:
+            failed[0]._open()
+
+
+async def _all_arrived(answers: List[Answer]) -> None:
+    """Waits for them, and receives items as late as possible: until then they can go back."""
+    kept: Deque[Answer] = deque()
+    for answer in answers:
+        if not answer._seen:
+            await answer._arrived()
+            kept.append(answer)
+            if not can_be_given_up(answer._call):
+                kept.pop()._is_over()
+            elif len(kept) > MOST_KEPT:
+                kept.popleft()._is_over()

@@ -2,20 +2,65 @@
 import asyncio
 import importlib
 import itertools
+import multiprocessing
 from collections import deque
 from multiprocessing.pool import mapstar, starmapstar  # type: ignore[attr-defined]
-from typing import Any, AsyncIterator, Callable, Deque, Dict, Iterable, List, Optional, Sequence, Set
+from typing import Any, AsyncIterator, Callable, Coroutine, Deque, Dict, Generator, Iterable, List, Optional, Sequence
+from typing import Set
 
 from .locks import WORKERS
 from .protocol import prefix_of
 from .values import encoded
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
+Callback = Optional[Callable[[Any], object]]
+
+
+class AsyncResult:
+    """The result of tasks that run meanwhile: `await result`, or `await result.get(timeout)`."""
+
+    def __init__(self, task: "asyncio.Future[Any]", callback: Callback, error_callback: Callback) -> None:
+        self._task = task
+
+        def tell(_: object) -> None:
+            if task.cancelled():
+                return
+            error = task.exception()
+            if error is None and callback is not None:
+                callback(task.result())
+            elif error is not None and error_callback is not None:
+                error_callback(error)
+        task.add_done_callback(tell)
+
+    def ready(self) -> bool:
+        """Whether the tasks have ended."""
+        return self._task.done()
+
+    def successful(self) -> bool:
+        """Whether they have ended without an exception."""
+        if not self.ready():
+            raise ValueError("%r not ready" % self)
+        return not self._task.cancelled() and self._task.exception() is None
+
+    async def wait(self, timeout: Optional[float] = None) -> None:
+        """Waits until they have ended, for so many seconds at most. They go on if the waiting task is cancelled."""
+        await asyncio.wait([self._task], timeout=timeout)
+
+    async def get(self, timeout: Optional[float] = None) -> Any:
+        """The result. @raises multiprocessing.TimeoutError: when it is not there in time"""
+        await self.wait(timeout)
+        if not self.ready():
+            raise multiprocessing.TimeoutError
+        if self._task.cancelled():
+            raise ValueError("the pool was terminated")
+        return self._task.result()
+
+    def __await__(self) -> Generator[Any, Any, Any]:
+        return self.get().__await__()
 
 
 class Pool:
-    """The methods of `multiprocessing.pool.Pool`, as coroutines. For those whose names end with `_async`, start a task
-    with the others."""
+    """The methods of `multiprocessing.pool.Pool`. Those that wait are coroutines."""
 
     def __init__(self, line: Any, host: Any, processes: Optional[int] = None,
                  initializer: Optional[Callable[..., Any]] = None, initargs: Iterable[Any] = (),
@@ -30,6 +75,10 @@ class Pool:
         self._started: Optional["asyncio.Future[int]"] = None
         self._tasks: Set["asyncio.Future[Any]"] = set()
         self._closed = False
+        worker.note_pool(self)
+
+    def _has_tasks(self) -> bool:
+        return bool(self._tasks)
 
     async def _workers(self) -> int:
         """How many workers there are. Those of a private host are started first."""
@@ -52,9 +101,15 @@ class Pool:
 
     def _begin(self, function: Callable[..., Any], args: Sequence[Any],
                named: Optional[Dict[str, Any]] = None) -> "asyncio.Future[Any]":
+        self._require_running()
+        return self._task(self._run(function, args, named or {}))
+
+    def _require_running(self) -> None:
         if self._closed:
             raise ValueError("Pool not running")
-        task = asyncio.ensure_future(self._run(function, args, named or {}))
+
+    def _task(self, work: Coroutine[Any, Any, Any]) -> "asyncio.Future[Any]":
+        task = asyncio.ensure_future(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
         return task
@@ -74,11 +129,32 @@ class Pool:
         """As map; each item has all arguments."""
         return await self._mapped(starmapstar, func, iterable, chunksize)
 
-    async def _mapped(self, star: Any, func: Callable[..., Any], iterable: Iterable[Any],
-                      chunksize: Optional[int]) -> List[Any]:
-        items = list(iterable)
+    def apply_async(self, func: Callable[..., Any], args: Iterable[Any] = (), kwds: Optional[Dict[str, Any]] = None,
+                    callback: Callback = None, error_callback: Callback = None) -> AsyncResult:
+        """As apply, without waiting. The event loop calls the callbacks."""
+        return AsyncResult(self._begin(func, tuple(args), kwds), callback, error_callback)
+
+    def map_async(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Optional[int] = None,
+                  callback: Callback = None, error_callback: Callback = None) -> AsyncResult:
+        """As map, without waiting."""
+        return AsyncResult(self._mapped(mapstar, func, iterable, chunksize), callback, error_callback)
+
+    def starmap_async(self, func: Callable[..., Any], iterable: Iterable[Iterable[Any]],
+                      chunksize: Optional[int] = None, callback: Callback = None,
+                      error_callback: Callback = None) -> AsyncResult:
+        """As starmap, without waiting."""
+        return AsyncResult(self._mapped(starmapstar, func, iterable, chunksize), callback, error_callback)
+
+    def _mapped(self, star: Any, func: Callable[..., Any], iterable: Iterable[Any],
+                chunksize: Optional[int]) -> "asyncio.Future[List[Any]]":
+        self._require_running()
+        return self._task(self._in_chunks(star, func, list(iterable), chunksize))
+
+    async def _in_chunks(self, star: Any, func: Callable[..., Any], items: List[Any],
+                         chunksize: Optional[int]) -> List[Any]:
         size = chunksize or max(1, -(-len(items) // (4 * await self._workers())))
-        tasks = [self._begin(star, ((func, tuple(items[at:at + size])),)) for at in range(0, len(items), size)]
+        tasks = [self._task(self._run(star, ((func, tuple(items[at:at + size])),), {}))  # also after close()
+                 for at in range(0, len(items), size)]
         try:
             return [result for part in await asyncio.gather(*tasks) for result in part]
         finally:

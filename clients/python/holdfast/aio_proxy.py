@@ -86,6 +86,15 @@ class Proxy:
             await self._send(*asked.fill)
         return again
 
+    async def _find_again(self) -> None:
+        """Learns which object has the name now, or makes it again as a call would."""
+        try:
+            made = await self._line.call(HOST_PREFIX, "find", '","args":' + encoded((self._at.name,)))
+            self._at.incarnation = made["incarnation"]
+        except NoSuchObject as missing:
+            if not await self._made_again("batch", missing):
+                raise
+
     def _with(self: P, **changes: Any) -> P:
         """A proxy of the same object that calls it in another way."""
         other = object.__new__(type(self))
@@ -118,4 +127,5 @@ def pinned(proxy: P) -> P:
         raise TypeError("await %r first" % proxy)
     if INCARNATION in proxy._tail or not proxy._at.incarnation:
         return proxy
-    return proxy._with(_tail=proxy._tail + INCARNATION + str(proxy._at.incarnation), _asked=None)
+    at = Reference(proxy._at.type, proxy._at.name, proxy._at.incarnation)  # that of the other proxy follows the name
+    return proxy._with(_at=at, _tail=proxy._tail + INCARNATION + str(at.incarnation), _asked=None)

@@ -29,6 +29,11 @@ def guarded(proxy: P, held: "Watched") -> P:
     return proxy._with(_tail=proxy._tail + guard, _line=_Guarded(proxy._line, held))  # type: ignore
 
 
+def guard_of(proxy: Any) -> Optional["Watched"]:
+    """The hold that guards the calls of this proxy."""
+    return proxy._line._held if isinstance(proxy._line, _Guarded) else None
+
+
 class _Guarded:
     """A connection for calls under a lock. It refuses them as soon as the program knows that it has lost the lock."""
 

@@ -1,16 +1,16 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
-import os
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
 
 from ._operations import HostOperations
 from .calls import guarded
-from .errors import BadArguments
-from .locks import acting_barrier
+from .errors import BadArguments, Denied
+from .keys import given_key, trimmed
+from .locks import WORKERS, acting_barrier
 from .objects import Objects
 from .pipelines import Pipeline
-from .protocol import Address, Settings, addresses_of
-from .proxy import HOST, Asked, Life, Proxy, connected, named, proxy_of
+from .protocol import Address, Settings, addresses_of, prefix_of
+from .proxy import HOST, Asked, Life, Proxy, classes, connected, named, proxy_of
 from .sync import Connection
 from .together import Together
 from .values import Reference, encoded
@@ -47,6 +47,13 @@ class _Objects(Objects):
             except LookupError:
                 raise unknown from None
 
+    def _is_offered(self, typeid: str) -> bool:
+        """Whether a worker has a class of this name."""
+        try:
+            return typeid in self._line.call(prefix_of(WORKERS), "offered", '"')["classes"]
+        except (LookupError, Denied):  # no workers, at least for this user
+            return False
+
     def _acting(self, parties: int, action: Callable[[], Any], timeout: Optional[float]) -> Any:
         if self._name is not None:
             raise TypeError("a barrier with an action has no name: it lives in a worker")
@@ -65,11 +72,23 @@ class Named(_Objects):
         self._line, self._name = line, name
 
 
+def _workers_first(kind: type, typeid: str) -> Callable[..., Any]:
+    """The method that makes an object of a worker's class if one offers it, and else of the host's type."""
+    usual = getattr(kind, typeid, None)
+
+    def make(self: Any, /, *args: Any, **named: Any) -> Any:
+        if self._is_offered(typeid):
+            return self._hosted("worker:" + typeid, args, named)
+        return self._hosted(typeid, args, named) if usual is None else usual(self, *args, **named)
+    return make
+
+
 class Registry:
     """A manager class, and what was registered with it."""
 
     _office: Any = None  # the manager class of multiprocessing that has it
     _named: Any  # the class of what named() returns
+    _asks_workers = False  # whether it has registered the name of a type of the host, without a callable
 
     @classmethod
     def register(cls, typeid: str, callable: Optional[Callable[..., Any]] = None, proxytype: Any = None,
@@ -78,13 +97,17 @@ class Registry:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
         if callable is None:
+            if create_method and (typeid in classes or hasattr(Objects, typeid)) and typeid != "Barrier":
+                cls._asks_workers = True  # every worker offers Barrier, for those with an action
+                cls._named = type("Named", (cls._named,), {typeid: _workers_first(cls._named, typeid)})
+                setattr(cls, typeid, _workers_first(cls, typeid))
             return  # such a name is looked for when it is called
         from multiprocessing.managers import SyncManager
         if "_office" not in vars(cls):
             cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
         cls._office.register(typeid, callable, None, exposed, method_to_typeid, create_method)
         standard = vars(SyncManager)["_registry"].get(typeid, [None])[0]
-        if create_method and callable is not standard and hasattr(cls, typeid):
+        if create_method and callable is not standard and (hasattr(cls, typeid) or typeid in classes):
             def make(self: Any, /, *args: Any, **named: Any) -> Any:
                 return self._hosted("worker:" + typeid, args, named)
 
@@ -126,12 +149,20 @@ class Manager(Registry, _Objects):
             from .private import PrivateHost
             self._host = PrivateHost()
             address, authkey = self._host.bridge, self._host.key
-        settings = Settings(addresses_of(address), key_of(authkey), user, tls, lease, patience,
+        given = given_key(authkey)
+        settings = Settings(addresses_of(address), trimmed(given), user, tls, lease, patience,
                             self._host is not None if instances is None else instances, self._host is not None, name,
                             idle)
         self._line = connected(Connection, settings)
         try:
-            self._line.open()
+            try:
+                self._line.open()
+            except Denied:
+                if given == settings.key:
+                    raise
+                self._line.close()  # a host of an earlier version may have the key with all that is around it
+                self._line = connected(Connection, settings._replace(key=given))
+                self._line.open()
             if self._host is not None and self._office is not None:
                 self._host.work(None, type(self)._registered)
         except BaseException:
@@ -200,15 +231,4 @@ class Manager(Registry, _Objects):
 
 def key_of(given: Union[None, bytes, str]) -> bytes:
     """The key that was given, or the one that this machine has for its host."""
-    if given is not None:
-        return given.encode() if isinstance(given, str) else bytes(given)
-    if "HOLDFAST_AUTHKEY" in os.environ:
-        return os.fsencode(os.environ["HOLDFAST_AUTHKEY"])
-    try:
-        with open("data/authkey", "rb") as file:
-            return file.read().rstrip(b"\r\n")
-    except OSError as error:
-        raise ValueError("authkey is missing: give the host's key, which is in its file data/authkey, or set "
-                         "HOLDFAST_AUTHKEY") from error
-
-
+    return trimmed(given_key(given))

@@ -2,8 +2,9 @@
 from functools import partial
 from typing import Any, List, Optional
 
-from .calls import Answer
-from .protocol import Call
+from .calls import Answer, _Guarded, guard_of
+from .errors import Cancelled, HoldfastError, Unknown
+from .protocol import Call, takes
 
 MOST_TOGETHER = 100  # calls that are sent at once
 MOST_UNSEEN = 500  # answers that have come, before the program receives them
@@ -15,15 +16,19 @@ class _Sent(Answer[Any]):
     def __init__(self, pipeline: "Pipeline", call: Call) -> None:
         super().__init__(lambda: pipeline._result(call))
         self.call = call
+        self.is_over = False  # whether it has its outcome
 
     def outcome(self) -> Any:
         try:
             value = self._get()
         except Exception as error:
-            self._get = partial(_raise, error)
+            self.fail(error)
             raise
-        self._get = lambda: value
+        self._get, self.is_over = lambda: value, True
         return value
+
+    def fail(self, error: Exception) -> None:
+        self._get, self.is_over = partial(_raise, error), True
 
     def result(self) -> Any:
         self._seen = True
@@ -32,6 +37,19 @@ class _Sent(Answer[Any]):
 
 def _raise(error: Exception) -> Any:
     raise error
+
+
+def given_up(call: Call) -> HoldfastError:
+    """What the answer of a call says that nobody has waited for to its end."""
+    if not call.sent:
+        return Cancelled("%s was cancelled before it was sent" % call)
+    return Unknown("%s was given up, and may have run; what it took goes back" % call)
+
+
+def can_be_given_up(call: Call) -> bool:
+    """Whether a call is still under way, or has taken something that can go back."""
+    return not call.done or call.body is not None and (
+        "confirm" in call.body or call.op.startswith(("lease", "acquire")))
 
 
 class Pipeline:
@@ -53,7 +71,8 @@ class Pipeline:
 
     def __call__(self, proxy: Any) -> Any:
         """The same object; its methods return an Answer."""
-        return proxy._with(_line=self)
+        held = guard_of(proxy)
+        return proxy._with(_line=self if held is None else _Guarded(self, held))
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._line, name)
@@ -100,14 +119,34 @@ class Pipeline:
             self._flush()
         return self._line.result(call)
 
+    def _finish(self, error: Optional[BaseException]) -> None:
+        """Receives all answers. After an error nobody would use an item, so nothing waits for one."""
+        self._flush()
+        for answer in self._answers:
+            if error is not None and takes(answer.call):
+                if isinstance(error, KeyboardInterrupt) or not answer.call.sent:
+                    self._give_up(answer)
+                elif not answer.call.done:
+                    self._line.cancel(answer.call)
+        for answer in self._answers:
+            self._receive(answer)
+
+    def _give_up(self, answer: _Sent) -> None:
+        if not answer._seen and not answer.is_over and can_be_given_up(answer.call):
+            self._line.take_back(answer.call)
+            answer.fail(given_up(answer.call))
+
     def __enter__(self) -> "Pipeline":
         return self
 
     def __exit__(self, *error: Any) -> None:
-        self._flush()
-        for answer in self._answers:
-            self._receive(answer)
-        self._answers = []
+        try:
+            self._finish(error[1])
+        finally:  # also if the program is interrupted while it waits here
+            self._unsent = []
+            for answer in self._answers:
+                self._give_up(answer)
+            self._answers = []
         for answer in self._failed:
             if not answer._seen and error[0] is None:
                 answer.result()

@@ -47,6 +47,10 @@ class Pool(pool.ThreadPool):
             offered = line.call(prefix_of(WORKERS), "offered", '"')
             processes = sum(worker["code"] for worker in offered["workers"]) or os.cpu_count() or 1
         pool.Pool.__init__(self, processes)
+        worker.note_pool(self)
+
+    def _has_tasks(self) -> bool:
+        return bool(self._cache) and not self._over.is_set()  # type: ignore[attr-defined]
 
     @staticmethod
     def _repopulate_pool_static(context: Any, process: Any, processes: int, places: List[Any], *ignored: Any) -> None:

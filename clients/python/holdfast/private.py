@@ -12,9 +12,11 @@ import sys
 import tempfile
 import threading
 from multiprocessing import process
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional, Set, Tuple
 
 START_S = 60.0
+FRAME_BYTES = 1 << 30  # the most that a host allows: only its memory limits the values of its own program
+SUBSTITUTE = "holdfast-substitute"  # the name of a process that takes the place of one which waits for a pool
 
 
 def key_of_program() -> bytes:
@@ -47,9 +49,15 @@ class PrivateHost:
         self.workers: List[Any] = []
         self.keeper: Optional[threading.Thread] = None  # starts another process for each of them that ends
         self.stopping = threading.Event()
+        self.asks: Dict[Any, Any] = {}  # by process: where it says whether it needs a substitute
+        self.lending: Set[Any] = set()  # the processes that do
+        self.substitutes: Dict[Any, Any] = {}  # by the process whose place they take
+        settings = os.path.join(self.directory, "settings.json")
+        with open(settings, "w") as file:
+            json.dump({"limits": {"bridge": {"frameBytes": FRAME_BYTES}}}, file)
         self.process = subprocess.Popen(
             command() + ["serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http", "off", "--in-memory",
-                         "--data", self.directory, "--end-with-input"],
+                         "--data", self.directory, "--config", settings, "--end-with-input"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
             env=dict(os.environ, HOLDFAST_AUTHKEY=self.key.decode()))
         atexit.register(self.stop)  # of a program that does not call shutdown()
@@ -107,9 +115,12 @@ class PrivateHost:
 
     def _started(self, name: str, target: Any, attached: Any, office: Any) -> Any:
         import multiprocessing
-        started = multiprocessing.Process(target=target, args=(self.python, self.key, attached, office), name=name,
-                                          daemon=True)
-        started.start()
+        heard, asks = multiprocessing.Pipe(False)
+        started = multiprocessing.Process(target=target, args=(self.python, self.key, attached, office, asks),
+                                          name=name, daemon=True)
+        with asks:
+            started.start()
+        self.asks[started] = heard
         return started
 
     def _keep(self) -> None:
@@ -118,6 +129,25 @@ class PrivateHost:
             for number, worker in enumerate(self.workers):
                 if worker.name == "holdfast-pool" and not worker.is_alive():
                     self.workers[number] = self._started(worker.name, _functions, None, None)
+            for worker in list(self.asks):
+                self._lend(worker)
+
+    def _lend(self, worker: Any) -> None:
+        """Has a substitute run while the worker asks for one. The worker cannot start it: it is a daemon."""
+        try:
+            while self.asks[worker].poll():
+                (self.lending.add if self.asks[worker].recv() else self.lending.discard)(worker)
+        except (EOFError, OSError):
+            pass  # it has ended
+        if not worker.is_alive():
+            self.asks.pop(worker).close()
+            self.lending.discard(worker)
+        substitute = self.substitutes.get(worker)
+        if worker in self.lending:
+            if substitute is None or not substitute.is_alive():
+                self.substitutes[worker] = self._started(SUBSTITUTE, _functions, None, None)
+        elif substitute is not None:
+            self.substitutes.pop(worker).terminate()  # it finishes its call
 
     def stop(self) -> None:
         """Ends the host and its workers. In another process than the one that started it, does nothing."""
@@ -129,6 +159,11 @@ class PrivateHost:
             self.keeper.join()
         for worker in self.workers:
             worker.terminate()
+        while self.asks:
+            worker, heard = self.asks.popitem()
+            heard.close()
+            if worker.name == SUBSTITUTE:
+                worker.kill()
         for stream in (self.process.stdin, self.process.stdout):
             if stream is not None:
                 stream.close()
@@ -167,13 +202,32 @@ def _end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 
 
-def _functions(at: str, key: bytes, attached: Any, office: Any) -> None:
+class _Substitute:
+    """Stands for a process that the parent keeps running until terminate()."""
+
+    def __init__(self, asks: Any) -> None:
+        self.asks = asks
+        asks.send(True)
+
+    def poll(self) -> None:
+        """It has not ended: the parent would start another one."""
+
+    def terminate(self) -> None:
+        self.asks.send(False)
+
+
+def _functions(at: str, key: bytes, attached: Any, office: Any, asks: Any) -> None:
     worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
     _end_with_parent()
-    worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {}).run(_once(attached))
+    functions = worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {})
+    worker.own_pools.clear()  # those of the parent, after a fork
+    threading.Thread(target=worker.lend, args=(functions, lambda: _Substitute(asks)), daemon=True).start()
+    if process.current_process().name == SUBSTITUTE:
+        functions.leave_on_signal()
+    functions.run(_once(attached))
 
 
-def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
+def _objects(at: str, key: bytes, attached: Any, office: Any, asks: Any) -> None:
     worker: Any = importlib.import_module("holdfast.worker")
     _end_with_parent()
     host = worker.Host(at, key)

@@ -11,8 +11,8 @@ import time
 from collections import deque
 from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
-from .errors import (BY_CODE, Denied, HoldfastError, Replaced, Timeout, TooLarge, Unavailable, Unknown, came_late,
-                     error_of)
+from .errors import (BY_CODE, Denied, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge, Unavailable,
+                     Unknown, came_late, error_of)
 from .traces import API as TRACING, trace_fields
 from .values import Opener, from_json
 
@@ -114,6 +114,7 @@ class Call:
 SEND = '{"type":"send","address":"'
 REPLY_TO = '","replyAddress":"'
 INCARNATION = ',"incarnation":'  # a field of a call. Arguments do not contain this, because their quotes are escaped
+SEVERAL = -1  # the life of a batch whose calls have the incarnations of their objects
 
 
 def prefix_of(name: Optional[str]) -> str:
@@ -158,18 +159,26 @@ class Frames:
 
     def __init__(self) -> None:
         self.rest = b""
+        self.parts: List[bytes] = []  # what has come behind it. A long frame is put together once
+        self.missing = 0  # bytes of that frame
+        self.longest = 2 * LONGEST_FRAME
 
     def feed(self, data: bytes) -> Iterator[Dict[str, Any]]:
         """@raises ValueError: when it is no frame"""
         if self.rest:
-            data = self.rest + data
+            if len(data) < self.missing:
+                self.parts.append(data)
+                self.missing -= len(data)
+                return
+            data, self.parts, self.missing = b"".join((self.rest, *self.parts, data)), [], 0
         at, size = 0, len(data)
         while size - at >= 4:
             length = int.from_bytes(data[at:at + 4], "big")
-            if length > 2 * LONGEST_FRAME:
+            if length > self.longest:
                 raise ValueError(WRONG_PORT % "HTTP" if data[at:at + 4] == b"HTTP" else "a frame of %d bytes" % length)
             end = at + 4 + length
             if end > size:
+                self.missing = end - size
                 break
             self.rest = data[end:] if end < size else b""  # before anybody can interrupt this
             try:
@@ -212,6 +221,11 @@ class Session:
         self.last_floor = 1  # which it says with its goodbye
         self.dismissed = False  # whether the host has answered the goodbye
 
+    @property
+    def longest_answer(self) -> int:
+        """What is longer than this is no frame of the host."""
+        return max(2 * LONGEST_FRAME, self.most_bytes)
+
     # ---------------------------------------------------------------- calls
 
     def add(self, call: Call) -> bytes:
@@ -249,8 +263,8 @@ class Session:
         data = ('%s%d","body":{"op":"%s%s,"call":%d,"floor":%d%s}}'
                 % (call.prefix, number, call.op, call.rest, number, min(floor, number), extra)).encode()
         if len(data) > self.most_bytes:
-            raise TooLarge("%s did not run: it takes %d bytes, and the host accepts %d at a time" %
-                           (call, len(data), self.most_bytes))
+            raise TooLarge("%s did not run: it takes %d bytes, and the host accepts %d at a time. Send less, or raise "
+                           "the host's setting limits.bridge.frameBytes" % (call, len(data), self.most_bytes))
         return len(data).to_bytes(4, "big") + data
 
     def answered(self, frame: Dict[str, Any]) -> Optional[Call]:
@@ -273,7 +287,8 @@ class Session:
             return None
         if frame.get("type") == "err":
             call.error = self._error(frame)
-            if call.bound and came_late(call.error):
+            if call.bound and (came_late(call.error)
+                               or call.life == SEVERAL and isinstance(call.error, (NoSuchObject, ObjectGone))):
                 call.error = Replaced("%s was repeated, and its object is gone; it may have run before" % call)
         else:
             body = call.body = frame["body"]
@@ -327,9 +342,10 @@ class Session:
     def again(self, call: Call) -> bytes:
         """What to send for an unanswered call on another connection. If it was sent before, it may have run. So it must
         not reach another object, which now has the same name."""
-        if call.sent and call.life and INCARNATION not in call.rest:
+        if call.sent and call.life:
             call.bound = True
-            call.rest += INCARNATION + str(call.life)
+            if call.life != SEVERAL and INCARNATION not in call.rest:
+                call.rest += INCARNATION + str(call.life)
         return self.frame(call) + (cancel(call) if call.abandoned else b"")
 
     def end(self) -> None:
@@ -439,6 +455,11 @@ class Session:
 # What these removed can be put back, as long as the host is not told that we have the answer.
 TAKING = frozenset(("get", "get_nowait", "get_many", "drain", "pop", "pop_or", "popitem", "take_dead_letter"))
 GRACE_S = 2.0  # the host answers at the deadline; its answer may take a while
+
+
+def takes(call: Call) -> bool:
+    """Whether the call may wait for something that then is the program's."""
+    return call.op in TAKING or call.op.startswith(("lease", "acquire"))
 
 
 def undo_of(call: Call, session: Session) -> Optional[Tuple[str, str]]:

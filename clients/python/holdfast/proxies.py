@@ -354,7 +354,7 @@ class Namespace(Proxy):
 
 def operations_of(namespace: Namespace) -> operations.NamespaceOperations:
     """The operations of a Namespace, whose own attributes are what programs store in it."""
-    return operations.NamespaceOperations(namespace._line, namespace._at, namespace._life)
+    return namespace._as(operations.NamespaceOperations)
 
 
 class Counter(operations.CounterOperations):

@@ -126,6 +126,14 @@ class Proxy:
             self._send(*asked.fill)
         return again
 
+    def _find_again(self) -> None:
+        """Learns which object has the name now, or makes it again as a call would."""
+        try:
+            self._at.incarnation = found(self._line, "find", self._at.name)["incarnation"]
+        except NoSuchObject as missing:
+            if not self._made_again("batch", missing):
+                raise
+
     def _with(self: P, **changes: Any) -> P:
         """A proxy of the same object that calls it in another way."""
         return self._as(type(self), **changes)
@@ -204,7 +212,8 @@ def pinned(proxy: P) -> P:
     object has the name: `holdfast.pinned(m.find("stock"))`"""
     if INCARNATION in proxy._tail or not proxy._at.incarnation:
         return proxy
-    return proxy._with(_tail=proxy._tail + INCARNATION + str(proxy._at.incarnation), _asked=None)
+    at = Reference(proxy._at.type, proxy._at.name, proxy._at.incarnation)  # that of the other proxy follows the name
+    return proxy._with(_at=at, _tail=proxy._tail + INCARNATION + str(at.incarnation), _asked=None)
 
 
 def line_of(settings: Settings) -> Any:

@@ -177,12 +177,12 @@ class Connection:
         try:
             sent = stream.send(data)
             while sent < len(data):
-                data = data[sent:]
-                sent = self._send_slowly(stream, data)
+                sent += self._send_slowly(stream, memoryview(data)[sent:])  # no copies of a long frame
             whole = True
         except BlockingIOError:
-            while data:
-                data = data[self._send_slowly(stream, data):]
+            sent = 0
+            while sent < len(data):
+                sent += self._send_slowly(stream, memoryview(data)[sent:])
             whole = True
         except OSError:
             pass
@@ -191,13 +191,15 @@ class Connection:
                 stream.end()
         return whole
 
-    def _send_slowly(self, stream: Plain, data: bytes) -> int:
+    def _send_slowly(self, stream: Plain, data: memoryview) -> int:
         """The host may read nothing because we do not, so somebody has to read."""
         self._catch_up()
         if self.stream is not stream:
             raise ConnectionError
         try:
-            return stream.send(data)
+            sent = stream.send(data)
+            self.heard = time.monotonic()  # it reads: a long frame may take longer than a host may be silent
+            return sent
         except BlockingIOError:
             if time.monotonic() - self.heard > self._silence():
                 raise ConnectionError from None
@@ -483,6 +485,7 @@ class Connection:
                 lost = self.session.renumbered()
             self.heard = time.monotonic()
             self.refusal = None
+            self.frames.longest = self.session.longest_answer
             self.stream = stream
             # that it answers counts, not that it has accepted the connection
             self._send(stream, PING + self.session.unheard_again())
@@ -520,6 +523,18 @@ class Connection:
             undoing = self._undo(call)
             if undoing is not None:
                 self._wait_or_leave(undoing, until, lambda _: self.session.settle(call))
+
+    def take_back(self, call: Call) -> None:
+        """As _abandon, but leaves all to the background: for many calls at once."""
+        if call.over:
+            return
+        with self.sending:
+            if not call.done and not call.sent:
+                call.over = True
+                self.session.settle(call)
+                return
+        self.cancel(call)
+        self.see_through(call, self._undo_late)
 
     def _wait_or_leave(self, call: Call, until: float, told: Callable[[Call], None]) -> None:
         """Waits for the answer of a call, and leaves it to the background if it comes too late."""

@@ -1,8 +1,11 @@
 """Calls of several objects that take effect together, or not at all."""
 from typing import Any, Dict, List, Optional
 
-from .calls import Answer, collecting
-from .protocol import INCARNATION
+from .calls import Answer, collecting, guard_of, guarded
+from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
+from .protocol import INCARNATION, SEVERAL
+from .proxy import say_why
+from .values import Reference
 
 
 class Part(Answer[Any]):
@@ -22,14 +25,25 @@ class Together:
     Nothing in a batch waits. With a manager for asyncio use `async with`."""
 
     def __init__(self, host: Any) -> None:
-        self._host = host
+        self._host = host._with(_at=Reference("", "", SEVERAL))
         self._objects: List[Any] = []  # of the calls
         self._results: Optional[List[Any]] = None
         self.calls: List[Dict[str, Any]] = []
 
     def __call__(self, proxy: Any) -> Any:
-        """The same object, whose calls become parts of the batch."""
+        """The same object, whose calls become parts of the batch. If the proxy is guarded by a lock, the whole batch
+        is."""
+        self._guard_as(proxy)
         return collecting(proxy, _Object(self, proxy))
+
+    def _guard_as(self, proxy: Any) -> None:
+        held, before = guard_of(proxy), guard_of(self._host)
+        if held is None:
+            return
+        if before is None:
+            self._host = guarded(self._host, held)
+        elif (before.lock._at.name, before.token) != (held.lock._at.name, held.token):
+            raise ValueError("one lock guards a batch; pass proxies that are guarded by the same one")
 
     def must(self, result: Any, be: str, value: Any) -> Any:
         """Requires something of the result of a call, with one of == != < <= > >=. If it is not so, the batch changes
@@ -44,6 +58,7 @@ class Together:
         if op.startswith(("acquire", "release")):
             raise TypeError("a batch over several objects can only look at locks; acquire the lock before, and release "
                             "it afterwards")
+        self._guard_as(proxy)
         call: Dict[str, Any] = {"op": op, "args": args}
         for place, each in enumerate(args):
             if isinstance(each, Part):
@@ -61,29 +76,70 @@ class Together:
             raise RuntimeError("the batch has not run; it does at the end of its 'with' block")
         return self._results[number]
 
-    def _named(self) -> List[Dict[str, Any]]:
-        """The calls, with the objects that they are for."""
-        for call, proxy in zip(self.calls, self._objects):
+    def _lives(self) -> List[int]:
+        """The incarnation for each call. The host takes one for each name: that of a proxy which means one object, else
+        the latest that the program knows."""
+        known = sorted((not _means_name(proxy), proxy._at.incarnation, proxy._at.name) for proxy in self._objects)
+        of_name = {name: life for _, life, name in known}
+        return [of_name[proxy._at.name] if _means_name(proxy) else proxy._at.incarnation for proxy in self._objects]
+
+    def _named(self, lives: List[int]) -> List[Dict[str, Any]]:
+        """The calls, with the objects that they are for. So a repeat cannot reach the next object of a name."""
+        for call, proxy, life in zip(self.calls, self._objects, lives):
             call["object"] = proxy._at.name
-            if INCARNATION in proxy._tail:  # it means one object
-                call["incarnation"] = proxy._at.incarnation
+            if life:
+                call["incarnation"] = life
         return self.calls
+
+    def _to_find(self, error: HoldfastError) -> List[Any]:
+        """One of the objects is gone. @return the proxies that may have a next one, first those that can make it"""
+        if isinstance(error, Unknown):
+            raise error  # the batch may have run
+        for proxy in self._objects:
+            if INCARNATION not in proxy._tail and "'%s'" % proxy._at.name in str(error):
+                say_why(proxy._at, "batch", NoSuchObject())
+        by_name = {id(proxy._at): proxy for proxy in self._objects if _means_name(proxy)}
+        return sorted(by_name.values(), key=lambda proxy: not (proxy._asked and proxy._asked.type))
+
+    def _ran(self, results: List[Any]) -> None:
+        self._results = results
+        for proxy in self._objects:
+            if proxy._asked is not None:
+                proxy._asked.begun = proxy._line.session.begun
 
     def __enter__(self) -> "Together":
         return self
 
     def __exit__(self, *error: Any) -> None:
-        if error[0] is None and self.calls:
-            self._results = self._host.batch(self._named())
+        while error[0] is None and self.calls:
+            lives = self._lives()
+            try:
+                return self._ran(self._host.batch(self._named(lives)))
+            except (NoSuchObject, ObjectGone) as gone:
+                for proxy in self._to_find(gone):
+                    proxy._find_again()
+                if self._lives() == lives:
+                    raise
 
     async def __aenter__(self) -> "Together":
         return self
 
     async def __aexit__(self, *error: Any) -> None:
-        if error[0] is None and self.calls:
+        while error[0] is None and self.calls:
             for proxy in self._objects:
                 await proxy  # which finds the object, if nobody has used it yet
-            self._results = await self._host.batch(self._named())
+            lives = self._lives()
+            try:
+                return self._ran(await self._host.batch(self._named(lives)))
+            except (NoSuchObject, ObjectGone) as gone:
+                for proxy in self._to_find(gone):
+                    await proxy._find_again()
+                if self._lives() == lives:
+                    raise
+
+
+def _means_name(proxy: Any) -> bool:
+    return INCARNATION not in proxy._tail and proxy._at.name[:1] != "~"
 
 
 class _Object:

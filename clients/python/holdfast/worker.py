@@ -25,6 +25,7 @@ import io
 import os
 import pickle
 import queue
+import re
 import secrets
 import signal
 import socket
@@ -51,6 +52,8 @@ MOST_AHEAD = 16  # calls that a process takes at once, while functions are short
 SHORT_S = 0.0005  # on average
 AHEAD_S = 0.005  # after this time, others get those that it has not begun
 GREETING_S = 10  # how long the host may take for its first words
+SPACE = ("\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a"
+         "\u2028\u2029\u205f\u3000")  # what the host takes for white space
 
 # Functions of this file travel by name, and each worker may have loaded it under another one.
 sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
@@ -398,31 +401,51 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 
 
-def waits_for_pool(frame):
+own_pools = weakref.WeakValueDictionary()  # those of Holdfast's own client in this process
+
+
+def note_pool(made):
+    """Tells the worker of this process, if there is one, of a pool of Holdfast's own client."""
+    getattr(sys.modules["holdfast_worker"], "own_pools", {})[id(made)] = made
+
+
+def waits_in(frame):
     """Whether the code in this frame, or what it has called, waits for tasks that workers run."""
     while frame is not None:
-        code, one = frame.f_code, frame.f_locals.get("self")
-        if code is managers.BaseProxy._callmethod.__code__ and one._token.typeid in ("Pool", "AsyncResult", "Iterator"):
-            return True
+        code = frame.f_code
+        if code is managers.BaseProxy._callmethod.__code__:
+            token = getattr(frame.f_locals.get("self"), "_token", None)
+            return token is not None and token.typeid in ("Pool", "AsyncResult", "Iterator")
         elif code in (pool.ApplyResult.wait.__code__, pool.IMapIterator.next.__code__):
-            return hasattr(getattr(one, "_pool", None), "runs_in_workers")
+            return hasattr(getattr(frame.f_locals.get("self"), "_pool", None), "runs_in_workers")
         frame = frame.f_back
     return False
 
 
-def lend(worker, about):
+def waits_for_pool():
+    """Whether a thread of this process waits for tasks. With Holdfast's own client, a function can do that in many
+    ways, such as with an event loop or a callback. So there it counts that a pool has tasks."""
+    pools = (each() for each in own_pools.valuerefs())
+    return (any(each is not None and each._has_tasks() for each in pools)
+            or any(waits_in(frame) for thread, frame in sys._current_frames().items()
+                   if thread != threading.get_ident()))
+
+
+def lend(worker, start_substitute):
     """Lets another process take the place of this one for as long as its function waits for a pool. Otherwise functions
-    that use pools could occupy all workers, and wait for each other for ever."""
-    main, before, substitute = threading.main_thread().ident, None, None
+    that use pools could occupy all workers, and wait for each other for ever.
+
+    @param start_substitute: returns something with poll() and terminate(), as a Popen has them"""
+    before, substitute = None, None
     while True:
         time.sleep(LEND_AFTER_S)
         current = worker.current
-        waits = current is not None and waits_for_pool(sys._current_frames().get(main))
+        waits = current is not None and waits_for_pool()
         if substitute is not None and (not waits or substitute.poll() is not None):
             substitute.terminate()  # it finishes its call
             substitute = None
         elif waits and substitute is None and before == current and all_are_busy(worker.host):
-            substitute = start(about)
+            substitute = start_substitute()
         before = current if waits else None
 
 
@@ -648,9 +671,7 @@ _counts = {}
 
 def initialized(number, initializer, initargs, function, args, named):
     """Runs a task of a pool that has an initializer."""
-    if number not in _initialized:
-        initializer(*initargs)
-        _initialized.add(number)
+    initialize(_initialized, number, initializer, initargs)
     return function(*args, **named)
 
 
@@ -664,25 +685,71 @@ def counted(number, most, function, args, named):
 
 @functools.lru_cache(maxsize=MOST_PROGRAMS)
 def opened_code(code):
-    """The initializer and the function share their global variables, also from one task to the next."""
-    return pickle.loads(code)
+    """The initializer and the function share their global variables, also from one task to the next.
+
+    @return what was sent, and the pools whose initializers have run there: both are forgotten together"""
+    return pickle.loads(code), set()
+
+
+def initialize(done: set, number: str, initializer, initargs: tuple) -> None:
+    if initializer is not None and number not in done:
+        initializer(*initargs)
+        done.add(number)
 
 
 def sent(code, number, initargs, chunk, args, named):
     """Runs a task whose function, and that of the initializer, were sent along. @param chunk: how map() calls them"""
-    initializer, function = opened_code(code)
-    if initializer:
-        initialized((number, hash(code)), initializer, initargs, bool, (), {})
+    (initializer, function), done = opened_code(code)
+    initialize(done, number, initializer, initargs)
     return chunk(((function,) + args[0][1:])) if chunk else function(*args, **named)
 
 
+def sent_in_parts(code: bytes, number: str, task: bytes, proxies: list):
+    """Runs a task that has functions or classes of the program anywhere in it; see Parts."""
+    things, done = opened_code(code)
+
+    class Reader(pickle.Unpickler):
+        def find_class(self, module, name):
+            if (module, name) == ("holdfast_worker", "part"):
+                return lambda is_proxy, place: (proxies if is_proxy else things)[place]
+            return super().find_class(module, name)
+
+    initializer, initargs, function, args, named = Reader(io.BytesIO(task)).load()
+    initialize(done, number, initializer, initargs)
+    return function(*args, **named)
+
+
+def part(is_proxy: bool, place: int):
+    """Marks what Parts has taken out of a pickle. It is never called."""
+    raise TypeError("only a worker opens this pickle")
+
+
 initialized.__module__ = counted.__module__ = sent.__module__ = "holdfast_worker"
+sent_in_parts.__module__ = part.__module__ = "holdfast_worker"
 
 
 def is_of_program(function):
     """Whether no other process can import it."""
-    return isinstance(function, types.FunctionType) and (
+    return isinstance(function, (types.FunctionType, type)) and (
         function.__module__ == "__main__" or "<" in function.__qualname__)
+
+
+class Parts(pickle.Pickler):
+    """Takes a value apart. Functions and classes of the program are code, which a worker keeps. Proxies have to be seen
+    by the host. The rest is data, of which each task gets a copy of its own."""
+
+    def __init__(self, value) -> None:
+        self.data, self.things, self.proxies = io.BytesIO(), [], []
+        super().__init__(self.data, 4)  # the protocol that every worker reads
+        self.dump(value)
+
+    def reducer_override(self, value):
+        is_proxy = isinstance(value, managers.BaseProxy) or hasattr(type(value), "_holdfast_reference")
+        if not is_proxy and not is_of_program(value):
+            return NotImplemented
+        found = self.proxies if is_proxy else self.things
+        found.append(value)
+        return sys.modules["holdfast_worker"].part, (is_proxy, len(found) - 1)
 
 
 class Preparation:
@@ -697,7 +764,7 @@ class Preparation:
         number = secrets.token_hex(8)
         self.first = initializer and (number, initializer, tuple(initargs))
         self.count = maxtasksperchild and (number, maxtasksperchild)
-        self.codes = {}  # by the id of the function
+        self.codes = {}  # by the ids of their functions and classes
         self.dumps = None
         if by_value:
             try:
@@ -712,18 +779,33 @@ class Preparation:
         number, initializer, initargs = self.first or (None, None, ())
         chunk = function if function in (pool.mapstar, pool.starmapstar) else None
         inner = args[0][0] if chunk else function
-        if self.dumps and (is_of_program(inner) or is_of_program(initializer)):
-            if id(inner) not in self.codes:
-                if len(self.codes) >= MOST_PROGRAMS:
-                    self.codes.clear()
-                self.codes[id(inner)] = inner, self.dumps((initializer, inner))
-            args = ((None,) + args[0][1:],) if chunk else args
-            function, args, named = alias.sent, (self.codes[id(inner)][1], number, initargs, chunk, args, named), {}
+        rest = ((None,) + args[0][1:],) if chunk else args
+        if self.dumps and hasattr(alias, "part") and self.needs_parts((initializer, inner), (initargs, rest, named)):
+            parts = Parts((initializer, initargs, function, args, named))
+            code = self.code(tuple(parts.things))
+            function, args, named = alias.sent_in_parts, (code, number, parts.data.getvalue(), parts.proxies), {}
+        elif self.dumps and (is_of_program(inner) or is_of_program(initializer)):  # earlier workers know only this
+            code = self.code((initializer, inner))
+            function, args, named = alias.sent, (code, number, initargs, chunk, rest, named), {}
         elif self.first:
             function, args, named = alias.initialized, self.first + (function, args, named), {}
         if self.count:
             function, args, named = alias.counted, self.count + (function, args, named), {}
         return function, args, named
+
+    @staticmethod
+    def needs_parts(functions: tuple, arguments: tuple) -> bool:
+        """Whether a task has more of the program than plain functions to call."""
+        others = [each for each in functions if not isinstance(each, types.FunctionType)]
+        return bool(Parts((others, arguments)).things)
+
+    def code(self, things: tuple) -> bytes:
+        key = tuple(map(id, things))
+        if key not in self.codes:
+            if len(self.codes) >= MOST_PROGRAMS:
+                self.codes.clear()
+            self.codes[key] = things, self.dumps(things)  # while they are kept, nothing else gets their ids
+        return self.codes[key][1]
 
 
 class Elsewhere:
@@ -890,7 +972,7 @@ def started():
         worker = Objects(host, name, registry, classes, alone)
     else:
         worker = Functions(host, name, functions)
-        threading.Thread(target=lend, args=(worker, about), daemon=True).start()
+        threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
     worker.leave_on_signal()
     worker.run(lambda: say("READY " + name, to=1))
 
@@ -899,7 +981,7 @@ def attach(manager, at, processes=None):
     """Serves what a manager has registered, in place of manager.get_server().serve_forever().
 
     Pools run their tasks in so many other processes; None means one for each processor."""
-    name, authkey = type(manager).__name__, bytes(manager._authkey)
+    name, authkey = type(manager).__name__, trimmed(bytes(manager._authkey))
     functions = ("functions", None, name, at, authkey, sys.path)
     threading.Thread(target=supervise, args=([functions] * (processes or os.cpu_count()),), daemon=True).start()
     registry, classes = of_manager(type(manager))
@@ -910,9 +992,21 @@ def attach(manager, at, processes=None):
 def key_of(file):
     """The host's key: that of the file, else of HOLDFAST_AUTHKEY, else the one that a host here has made."""
     if file is None and "HOLDFAST_AUTHKEY" in os.environ:
-        return os.fsencode(os.environ["HOLDFAST_AUTHKEY"])
+        return trimmed(os.fsencode(os.environ["HOLDFAST_AUTHKEY"]))
     with open(file or "data/authkey", "rb") as content:
-        return content.read().rstrip(b"\r\n")
+        return trimmed(content.read())
+
+
+def trimmed(key: bytes) -> bytes:
+    """The host's rule, as in keys.py. A byte order mark and white space around a text do not belong to it: editors add
+    them. Random bytes may end like white space, so they lose only one line end."""
+    try:
+        text = key.decode("utf-8-sig").strip(SPACE)
+        if not re.search("[\x00-\x1f\x7f-\x9f]", text):
+            return text.encode()
+    except UnicodeDecodeError:
+        pass  # random bytes
+    return re.sub(rb"\r?\n\Z", b"", key)
 
 
 def end_with_input():

@@ -2,6 +2,7 @@
 import asyncio
 import os
 import random
+import signal
 import subprocess
 import sys
 import threading
@@ -31,6 +32,20 @@ class HoldersTest(unittest.TestCase):
         said = subprocess.run([sys.executable, "-W", "error", "-c", program], stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, timeout=60, env=dict(os.environ, PYTHONPATH=PACKAGES)).stdout
         self.assertEqual(b"True", said.strip())
+
+    @unittest.skipUnless(hasattr(signal, "SIGSTOP"), "no such signal here")
+    def test_a_stopped_program_that_promised_to_ping_loses_its_lock(self):
+        name = "stopped-%d" % random.randrange(1 << 60)
+        program = """if True:
+            import os, signal, holdfast
+            held = holdfast.Manager(%r, %r, idle=0.5, lease=0.2).named(%r).Lock().lease(600)
+            os.kill(os.getpid(), signal.SIGSTOP)""" % (HOST, KEY, name)
+        with subprocess.Popen([sys.executable, "-c", program], env=dict(os.environ, PYTHONPATH=PACKAGES)) as holder:
+            try:
+                self.assertTrue(os.WIFSTOPPED(os.waitpid(holder.pid, os.WUNTRACED)[1]))
+                self.assertTrue(self.manager.named(name).Lock().acquire(timeout=20))
+            finally:
+                holder.kill()
 
     def test_locks_of_threads_that_ended_are_free(self):
         name = "ended-%d" % random.randrange(1 << 60)

@@ -114,9 +114,13 @@ class ForgetfulHostTest(unittest.TestCase):
             news.put(next(changes))
             watching = threading.Thread(target=lambda: news.put(next(changes)))
             watching.start()
+            hits = m.named("hits").Counter(5)
             asyncio.run(self.use_asyncio())
             ages["bob"] = 39
             self.assertEqual({"ann": 41, "bob": 39}, ages.copy())
+            with m.batch() as together:
+                count = together(hits).add()
+            self.assertEqual(6, count.result())
             with self.assertRaisesRegex(LookupError, "host, which was restarted"):
                 unnamed.append(2)
             self.assertEqual([holdfast.State, holdfast.Successor], [type(news.get(timeout=30)) for _ in range(2)])
@@ -127,9 +131,13 @@ class ForgetfulHostTest(unittest.TestCase):
     async def use_asyncio(self):
         async with aio.Manager(self.host.at, self.key) as m:
             prices, unnamed = await m.named("prices").dict(plum=1), await m.list([1])
+            visits = await m.named("visits").Counter(5)
             self.restart()
             await prices.set("apple", 3)
             self.assertEqual({"plum": 1, "apple": 3}, await prices.copy())
+            async with m.batch() as together:
+                count = together(visits).add()
+            self.assertEqual(6, count.result())
             with self.assertRaisesRegex(LookupError, "host, which was restarted"):
                 await unnamed.append(2)
 

@@ -1,6 +1,7 @@
 """Proxies behave like the Python types, and can more."""
 import asyncio
 import copy
+import multiprocessing.pool
 import pickle
 import queue
 import random
@@ -8,7 +9,7 @@ import threading
 import unittest
 
 import holdfast
-from holdfast import aio, aio_proxies, proxy
+from holdfast import aio, aio_pool, aio_proxies, pool, proxy
 
 from . import cases
 from .host import HOST, KEY
@@ -283,10 +284,12 @@ class ObjectsTest(unittest.TestCase):
             return {name for name in dir(kind) if name[0] != "_"}
         same = {name for name in holdfast.__all__ if not isinstance(getattr(holdfast, name), type)}
         self.assertEqual(set(), same - set(dir(aio)))
-        pairs = [(holdfast.Manager, aio.Manager), (holdfast.Held, aio.Held)]
+        pairs = [(holdfast.Manager, aio.Manager), (holdfast.Held, aio.Held), (pool.Pool, aio_pool.Pool),
+                 (multiprocessing.pool.AsyncResult, aio_pool.AsyncResult)]
         pairs += [(kind, aio_proxies.classes[type_]) for type_, kind in proxy.classes.items()]
         missing = {kind.__name__: names(kind) - names(other) for kind, other in pairs if names(kind) - names(other)}
-        self.assertEqual({"Value": {"value"}}, missing)  # get() and set(): an attribute cannot be awaited
+        self.assertEqual({"Value": {"value"},  # get() and set(): an attribute cannot be awaited
+                          "Pool": {"Process", "runs_in_workers"}}, missing)  # not for programs
 
     def test_a_second_event_loop(self):
         m = aio.Manager(HOST, KEY)

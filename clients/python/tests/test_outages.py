@@ -267,6 +267,29 @@ class OutagesTest(unittest.TestCase):
                 client.result()
 
     @with_both
+    def test_an_answer_is_as_long_as_the_host_allows(self, is_aio):
+        async def program(m, is_aio):
+            return len(await of(m.named("jobs").Queue().get(), is_aio))
+        with ScriptedHost() as host:
+            welcome = host.welcome
+            host.welcome = lambda body: dict(welcome(body), frame=1 << 26)
+            client = Client(host, is_aio).run(program)
+            host.next("get").answer("x" * (33 << 20))
+            self.assertEqual(33 << 20, client.result())
+
+    @with_both
+    def test_a_repeated_call_of_a_pinned_proxy_may_have_run(self, is_aio):
+        async def program(m, is_aio):
+            hits = (aio if is_aio else holdfast).pinned(await of(m.named("hits").Counter(), is_aio))
+            return await of(hits.add(), is_aio)
+        with ScriptedHost() as host:
+            client = Client(host, is_aio).run(program)
+            host.next("add")
+            host.drop_connections()
+            host.next("add").fail("ObjectGone", "this reference means an earlier object 'hits', which was dropped")
+            self.assertRaises(holdfast.Unknown, client.result)
+
+    @with_both
     def test_an_idle_manager_goes_to_the_next_host(self, is_aio):
         """What it had at the first one is lost, but its next call has not been sent there."""
         async def program(m, is_aio):

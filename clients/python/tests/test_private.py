@@ -9,6 +9,7 @@ import time
 import unittest
 
 import holdfast
+import holdfast.aio
 
 from .host import PACKAGES
 
@@ -118,6 +119,20 @@ class Office(holdfast.Manager):
 
 Office.register("Employee", Employee)
 Office.register("set", Employee)
+Office.register("counter", Employee)
+
+
+class Visitor(holdfast.Manager):
+    """Knows the classes of a worker by their names."""
+
+
+class AsyncioVisitor(holdfast.aio.Manager):
+    """The same for asyncio."""
+
+
+for typeid in "set", "counter", "dict":
+    Visitor.register(typeid)
+    AsyncioVisitor.register(typeid)
 
 
 @unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
@@ -146,6 +161,17 @@ class PrivateTest(unittest.TestCase):
             self.assertEqual("eve", office.named("eve").set("eve", 1).name_of())
             with holdfast.Manager(office.address, office._host.key) as other:
                 self.assertEqual(2, len(other.set("ab")), "other programs keep the type of the host")
+            self.assertEqual("joe", office.counter("joe", 1).name_of())
+            with Visitor(office.address, office._host.key) as visitor:
+                self.assertEqual("ann", visitor.set("ann", 1).name_of())
+                self.assertEqual("joe", visitor.counter("joe", 1).name_of())
+                self.assertEqual("eve", visitor.named("eve").set("eve", 1).name_of())
+                self.assertEqual({"a": 1}, visitor.dict(a=1).copy(), "no worker offers it")
+
+            async def visit():
+                async with AsyncioVisitor(office.address, office._host.key) as visitor:
+                    return await visitor.set("ann", 1).name_of(), await visitor.dict(a=1).copy()
+            self.assertEqual(("ann", {"a": 1}), asyncio.run(visit()))
 
     @unittest.skipUnless(os.path.isdir("/proc/self"), "no /proc here")
     def test_the_host_ends_with_a_program_that_is_killed(self):
@@ -162,6 +188,8 @@ class PrivateTest(unittest.TestCase):
         async def use():
             async with holdfast.aio.Manager() as manager:
                 jobs = manager.Queue()
+                await jobs.put(bytes(13 << 20))  # in a frame, more than other hosts take by default
+                self.assertEqual(13 << 20, len(await jobs.get()))
                 await jobs.put(NoBudget("an instance"))
                 return await jobs.get()
         self.assertIsInstance(asyncio.run(use()), NoBudget)

@@ -79,7 +79,7 @@ class ProtocolTest(unittest.TestCase):
     def test_a_call_that_is_too_long_does_not_run(self):
         at = session()
         at.most_bytes = 100
-        with self.assertRaisesRegex(holdfast.TooLarge, "did not run"):
+        with self.assertRaisesRegex(holdfast.TooLarge, "did not run.*limits.bridge.frameBytes"):
             at.add(Call(prefix_of("c"), "put", '","args":"%s"' % ("x" * 100), None))
         self.assertFalse(at.pending)
 

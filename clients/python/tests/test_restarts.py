@@ -1,4 +1,5 @@
 """The host is killed and started again under busy clients. Each goes on by itself, and every call runs once."""
+import asyncio
 import json
 import os
 import queue
@@ -8,9 +9,10 @@ import tempfile
 import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 import holdfast
-from holdfast import private
+from holdfast import aio, private
 
 from .host import FULL
 
@@ -48,13 +50,18 @@ class Served:
 
 @unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
 class RestartsTest(unittest.TestCase):
-    def setUp(self):
+    @classmethod
+    def setUpClass(cls):
         directory = tempfile.mkdtemp()
-        self.addCleanup(shutil.rmtree, directory, True)
-        self.host = Served(directory)
-        self.addCleanup(lambda: self.host.kill())
+        cls.addClassCleanup(shutil.rmtree, directory, True)
+        cls.host = Served(directory)
+        cls.addClassCleanup(cls.host.kill)
         with open(os.path.join(directory, "authkey"), "rb") as file:
-            self.key = file.read().strip()
+            cls.key = file.read().strip()
+
+    def setUp(self):
+        if self.host.process.poll() is not None:  # the test before has killed it
+            self.host.start()
 
     def test_no_acknowledged_call_is_lost_and_none_runs_twice(self):
         over, failures, progress = threading.Event(), [], [0] * CLIENTS
@@ -96,6 +103,48 @@ class RestartsTest(unittest.TestCase):
         while not failures and any(now < one + 2 for now, one in zip(progress, before)):
             self.assertLess(time.monotonic(), until, "some clients do not go on: %s" % progress)
             time.sleep(0.01)
+
+    def test_waiting_calls_go_on_after_sigterm(self):
+        async def follow(topic):
+            return await topic.follow("tasks").__anext__()
+
+        async def use(m):
+            async with aio.Manager(self.host.at, self.key, lease=60, patience=60) as am:
+                jobs, hits, news = m.named("tasks").Queue(), m.named("hits").Counter(), m.named("news").Topic()
+                permits = m.named("permits").Semaphore(2)
+                self.assertTrue(permits.acquire() and permits.acquire())
+                news.subscribe("threads")
+                news.subscribe("tasks")
+                others = [await am.find(name) for name in ("tasks", "permits", "hits", "news")]
+                changes, more_changes = holdfast.watch(hits), aio.watch(others[2])
+                next(changes)
+                await more_changes.__anext__()
+                waits = jobs.get, permits.acquire, lambda: next(changes), lambda: next(news.follow("threads"))
+                waiting = [asyncio.wrap_future(threads.submit(each)) for each in waits]
+                waiting += map(asyncio.ensure_future, (others[0].get(), others[1].acquire(), more_changes.__anext__(),
+                                                       follow(others[3])))
+                for line in m._line, am._line:
+                    while len(line.session.pending) < 4:
+                        self.assertFalse([each for each in waiting if each.done()])
+                        await asyncio.sleep(0.01)
+                self.assertEqual((0, 0), (jobs.qsize(), await others[0].qsize()))  # the host has the calls before
+                await asyncio.get_running_loop().run_in_executor(None, restart)
+                jobs.put("a job"), jobs.put("a job"), permits.release(), permits.release()
+                hits.add(), news.publish("hello")
+                got = await asyncio.wait_for(asyncio.gather(*waiting), START_S)
+                return [each.parts["value"] if isinstance(each, holdfast.Fact) else type(each)
+                        if isinstance(each, holdfast.State) else each for each in got]
+
+        def restart():
+            self.host.process.terminate()
+            self.assertEqual(0, self.host.process.wait(START_S))
+            self.host.process.stdout.close()
+            self.host.start()
+        with ThreadPoolExecutor(4) as threads, holdfast.Manager(self.host.at, self.key, lease=60, patience=60) as m:
+            got = asyncio.run(use(m))
+        for job, acquired, change, message in got[:4], got[4:]:
+            self.assertEqual(("a job", True, "hello"), (job, acquired, message))
+            self.assertIn(change, (1, holdfast.State))  # a host that was started again may not have the history
 
     def test_a_lost_lock_is_told_although_the_host_is_silent(self):
         told = queue.SimpleQueue()

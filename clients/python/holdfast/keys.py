@@ -1,0 +1,34 @@
+"""Where a program has its key from, and what belongs to it."""
+import os
+import re
+from typing import Union
+
+# What the host takes for white space. That of str.strip() also has spaces that do not break a line.
+_SPACE = ("\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a"
+          "\u2028\u2029\u205f\u3000")
+
+
+def given_key(given: Union[None, bytes, str]) -> bytes:
+    """The key that was given, or the one that this machine has for its host, with all that is around it."""
+    if given is not None:
+        return given.encode() if isinstance(given, str) else bytes(given)
+    if "HOLDFAST_AUTHKEY" in os.environ:
+        return os.fsencode(os.environ["HOLDFAST_AUTHKEY"])
+    try:
+        with open("data/authkey", "rb") as file:
+            return file.read()
+    except OSError as error:
+        raise ValueError("authkey is missing: give the host's key, which is in its file data/authkey, or set "
+                         "HOLDFAST_AUTHKEY") from error
+
+
+def trimmed(key: bytes) -> bytes:
+    """The host's rule, which worker.py has, too. A byte order mark and white space around a text do not belong to it:
+    editors add them. Random bytes may end like white space, so they lose only one line end."""
+    try:
+        text = key.decode("utf-8-sig").strip(_SPACE)
+        if not re.search("[\x00-\x1f\x7f-\x9f]", text):
+            return text.encode()
+    except UnicodeDecodeError:
+        pass  # random bytes
+    return re.sub(rb"\r?\n\Z", b"", key)
