@@ -21,8 +21,9 @@ class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
   private static final int SECONDS = 600;
 
+  /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
-    List<PythonScript.Interpreter> all = new ArrayList<>(PythonScript.all());
+    List<PythonScript.Interpreter> all = new ArrayList<>(PythonScript.installed());
     all.removeIf(python -> !python.isAtLeast(OLDEST));
     assumeTrue(!all.isEmpty(), "no Python 3." + OLDEST + " or later is installed");
     return all;
@@ -68,6 +69,6 @@ class PythonClientIT extends ContractHost {
   void theOldestPythonUsesObjectsInTheSameWay() throws IOException {
     List<PythonScript.Interpreter> pythons = pythons();
     PythonScript.unittest(pythons.get(pythons.size() - 1), environment(0), SECONDS, "tests.test_objects",
-        "tests.test_sharing", "tests.test_protocol");
+        "tests.test_sharing", "tests.test_protocol", "tests.test_batches", "tests.test_pipelines");
   }
 }
