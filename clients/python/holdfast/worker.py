@@ -75,8 +75,9 @@ def dumps(value):
     out = io.BytesIO()
     try:
         reduction.ForkingPickler(out).dump(value)
-    except pickle.PicklingError as error:
-        if not isinstance(sys.modules["__main__"], Script) or "__main__" not in str(error):
+    except pickle.PickleError as error:  # from Python 3.14 on, what Script raises is passed on as it is
+        if not isinstance(sys.modules["__main__"], Script) or (
+                isinstance(error, pickle.PicklingError) and "__main__" not in str(error)):
             raise
         out = io.BytesIO()
         ProgramPickler(out).dump(value)
