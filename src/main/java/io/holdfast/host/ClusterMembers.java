@@ -94,6 +94,12 @@ final class ClusterMembers {
         .map(member -> member.getAddress().getHost() + ":" + member.getAddress().getPort()).findFirst().orElse("");
   }
 
+  /** Whether the node is a member that has this check. */
+  boolean shows(String node, String check) {
+    return hazelcast.getCluster().getMembers().stream()
+        .anyMatch(member -> node.equals(member.getAttribute(NODE_ID)) && checks(member).containsKey(check));
+  }
+
   /** Why this host does not belong to the oldest member; empty if it does. Others that do not are refused, too. */
   Optional<String> refusal() {
     Member oldest = hazelcast.getCluster().getMembers().iterator().next();
@@ -107,8 +113,10 @@ final class ClusterMembers {
     Map<String, String> own = checks(hazelcast.getCluster().getLocalMember());
     Map<String, String> others = checks(member);
     Optional<String> check = Stream.concat(Stream.of(SECRET), own.keySet().stream())
-        .filter(what -> others.containsKey(what) && !others.get(what).equals(own.get(what))).findFirst();
-    return check.isPresent() || Protocol.OWN.fits(protocol(member)) ? check : Optional.of(VERSION);
+        .filter(what -> own.containsKey(what) && others.containsKey(what) && !others.get(what).equals(own.get(what)))
+        .findFirst();
+    boolean isPlain = others.isEmpty(); // its program has made its Vert.x itself, so it shows nothing
+    return check.isPresent() || isPlain || Protocol.OWN.fits(protocol(member)) ? check : Optional.of(VERSION);
   }
 
   /** The first hosts did not say it. */

@@ -120,6 +120,20 @@ class ClusterMembersTest {
   }
 
   @Test
+  void aMemberWhoseProgramHasMadeItsOwnVertxBelongsToTheOthers() {
+    Config config = ClusterConfig.of(options("the secret of them all").addSeed(seed));
+    config.getMemberAttributeConfig().getAttributes().clear();
+    config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", "plain");
+    HazelcastInstance plain = Hazelcast.newHazelcastInstance(config);
+    try {
+      assertThat(members(STARTED.get(0)).nodes()).contains("plain");
+      assertThat(new ClusterMembers(plain).nodes()).contains("plain").hasSizeGreaterThan(1);
+    } finally {
+      plain.shutdown();
+    }
+  }
+
+  @Test
   void aHostThatDoesNotUnderstandTheOthersSaysWhatToDo() {
     Config config = ClusterConfig.of(options("the secret of them all"));
     config.getMemberAttributeConfig().setAttribute("holdfast.protocol.least", "9").setAttribute("holdfast.protocol",
