@@ -83,7 +83,7 @@ final class ClusterControl {
     int present = present(hosts);
     String there = present + " of " + voters + " hosts that vote " + (present == 1 ? "is" : "are") + " there";
     if (voters == 0) {
-      return "The cluster has not begun: it waits for more hosts.";
+      return available ? FormerHosts.SUMMARY : "The cluster has not begun: it waits for more hosts.";
     } else if (present < majority(voters)) {
       return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
           + "one is back: start it, or check the network.";

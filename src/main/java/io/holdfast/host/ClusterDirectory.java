@@ -101,6 +101,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private final ClusterNodes nodes;
   private final Optional<ClusterControl> control;
   private final ClusterJournal group; // null if this node is no voter
+  private final boolean isFormer; // see FormerHosts
   private final ObjectPlaces places;
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final Promise<Void> ready = Promise.promise();
@@ -132,6 +133,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     this.nodeId = nodeId;
     this.members = members;
     this.group = group;
+    isFormer = group == null && !options.isCallsOnly() && members.shows(nodeId, FormerHosts.CHECK);
     clock = new ContextClock(context);
     places = new ObjectPlaces(nodeId, node -> members.nodes().contains(node));
     link = new NodeLink(vertx, context, nodeId, node -> members.nodes().contains(node), clock);
@@ -235,10 +237,27 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     }
   }
 
+  @Override
+  public boolean spreadsObjects() {
+    return isFormer;
+  }
+
+  /** What the journal does in other clusters. */
+  private void ownIfOldest() {
+    boolean isOldest = FormerHosts.isOldest(nodeId, members, nodes.otherHosts());
+    if (isOldest && !owns && !closed && nodes.haveMet()) {
+      sessions.expectAll();
+      changed(true);
+    } else if (!isOldest && owns) { // two halves have met
+      changed(false);
+      sessions.disown();
+    }
+  }
+
   /** First the other nodes say what they have, so that no name is given twice and no living session ends. */
   private void takeOver() {
     beganMs = clock.nowMs();
-    ownerTerm = Math.max(ownerTerm + 1, group.term());
+    ownerTerm = Math.max(ownerTerm + 1, isFormer ? 0 : group.term());
     long term = ownerTerm;
     List<Future<Void>> all = new ArrayList<>();
     List<Future<Void>> first = new ArrayList<>();
@@ -271,7 +290,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   private Future<Void> introduce(String node) {
-    return link.ask(node, OWNER, Value.of(ownerTerm), Value.of(group.cluster())).<Void>map(names -> {
+    String cluster = isFormer ? FormerHosts.NO_LOG : group.cluster();
+    return link.ask(node, OWNER, Value.of(ownerTerm), Value.of(cluster)).<Void>map(names -> {
       for (Value name : ((ListValue) names).items()) {
         if (!places.claim(text(name), node, objects::has).equals(node)) {
           link.ask(node, LOSE, name);
@@ -288,7 +308,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   /** Another node owns the objects. Answers the names of the objects that this node has in its memory. */
   private Future<Value> isOwner(String from, List<Value> arguments) {
     long term = ((IntValue) arguments.get(0)).value();
-    if (term < ownerTerm) {
+    boolean hasLog = !text(arguments.get(1)).equals(FormerHosts.NO_LOG);
+    if (hasLog ? term < ownerTerm : owns) { // without a log, terms say nothing; the oldest host asks until all agree
       return Future.failedFuture(new Unavailable("there is a later owner"));
     }
     Optional<String> foreign = nodes.refusal(text(arguments.get(1)));
@@ -296,7 +317,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       return Future.failedFuture(new Denied(foreign.get()));
     }
     ownerTerm = term;
-    sessions.introduce(from); // before any call
+    sessions.introduce(from, !hasLog); // before any call
     follow(from);
     return Future.succeededFuture(Value.list(objects.inMemory().stream().map(Value::of).toList()));
   }
@@ -344,6 +365,9 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   private void check() {
+    if (isFormer) {
+      ownIfOldest();
+    }
     long nowMs = clock.nowMs();
     boolean wasPaused = nowMs - checkedMs > LONGEST_ELECTION_MS / 2; // so it could not hear of an owner
     checkedMs = nowMs;

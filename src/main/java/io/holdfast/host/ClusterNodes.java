@@ -346,6 +346,9 @@ final class ClusterNodes {
 
   /** The voter that can own the objects next; empty if there is no other. */
   Optional<String> nextOwner() {
+    if (group == null) {
+      return Optional.empty();
+    }
     Map<String, String> problems = problems();
     return group.voters().stream().filter(voter -> !voter.id().equals(group.id()) && nodeOf(voter.id()).isPresent()
         && !problems.containsKey(voter.id())).max(Comparator.comparingLong(Voter::index)).map(Voter::id);

@@ -292,13 +292,27 @@ final class ClusterSessions {
     return directory.hasSessions();
   }
 
-  /** Tells a new owner about the sessions of this node, before any of their calls. */
-  void introduce(String owner) {
+  /** This node begins to keep the sessions, and no log says which there are. Their nodes must, or they end. */
+  void expectAll() {
+    sessions.adopted().forEach(sessions::expect);
+  }
+
+  /** Another node keeps the sessions from now on, and no log says so. */
+  void disown() {
+    sessions.disown();
+  }
+
+  /**
+   * Tells a new owner about the sessions of this node, before any of their calls.
+   *
+   * @param asNew whether the owner has no log, and so cannot know them
+   */
+  void introduce(String owner, boolean asNew) {
     List<Session> attached = sessions.attachedHere().stream()
         .filter(session -> session.kept().isComplete()).toList(); // the owner will hear of the others as new ones
     for (int from = 0; from < attached.size(); from += MOST_AT_ONCE) {
       link.ask(owner, OPEN, Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE)).stream()
-          .map(ClusterSessions::fields).toList()), Value.of(false));
+          .map(ClusterSessions::fields).toList()), Value.of(asNew));
     }
     refresh(owner);
   }

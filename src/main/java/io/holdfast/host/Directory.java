@@ -58,6 +58,11 @@ interface Directory {
     // there are no other nodes
   }
 
+  /** Whether each host makes named objects itself, instead of the owner; see {@link FormerHosts}. */
+  default boolean spreadsObjects() {
+    return false;
+  }
+
   /** All other nodes, also those that only call objects. */
   default List<String> otherNodes() {
     return List.of();

@@ -150,7 +150,8 @@ final class HostService implements HostOperations {
     try {
       name.ifPresent(Names::requireValid);
       ObjectType known = types.find(type);
-      if (!directory.decides() && (name.isPresent() || settings.isCallsOnly() || known == null)) {
+      boolean isOwners = name.isPresent() && !directory.spreadsObjects();
+      if (!directory.decides() && (isOwners || settings.isCallsOnly() || known == null)) {
         return retry(TRIES, () -> createElsewhere(type, name, options, known));
       }
       if (known == null) {
@@ -160,7 +161,7 @@ final class HostService implements HostOperations {
       CreateOptions wanted = CreateOptions.of(type, options);
       DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
       boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
-          || known.isReplicated() && name.isPresent() && wanted.durable().isEmpty() && directory.control().isPresent();
+          || known.isReplicated() && isOwners && wanted.durable().isEmpty() && directory.control().isPresent();
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
           () -> known.create(complete), loop);
