@@ -1,10 +1,9 @@
 package io.holdfast.cli;
 
-import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.FormerHosts;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
-import io.vertx.core.Vertx;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -17,18 +16,19 @@ final class ClusterSettings {
   private final Settings settings;
   private final Endpoint address;
   private final boolean former; // see FormerCluster
-  private boolean begins; // such a cluster
   private final ClusterOptions options;
 
   private ClusterSettings(Settings settings, Terminal terminal) {
     this.settings = settings;
     former = FormerCluster.isOne(settings, terminal);
-    byte[] secret = former ? FormerCluster.convert(settings, terminal) : null;
+    if (former) {
+      FormerCluster.convert(settings);
+    }
     address = former ? new Endpoint(settings.formerClusterHost(), 0) // the file says the port
         : Endpoint.connecting(settings.text(Setting.CLUSTER), settings.source(Setting.CLUSTER));
     String host = Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
     try {
-      options = new ClusterOptions(host, address.port(), secret == null ? secret(terminal) : secret)
+      options = (former ? FormerHosts.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
           .setName(settings.text(Setting.CLUSTER_NAME));
     } catch (IllegalArgumentException tooShort) {
       throw UsageException.unusable(settings.source(Setting.CLUSTER_SECRET), settings.text(Setting.CLUSTER_SECRET),
@@ -78,7 +78,9 @@ final class ClusterSettings {
   /** What a host waits for that has not started yet. */
   String awaited(ClusterStatus status) {
     int present = (int) status.hosts().stream().filter(ClusterHost::present).count();
-    if (status.hosts().stream().anyMatch(ClusterHost::voter)) {
+    if (former) {
+      return "waiting until the other members of the cluster have answered…";
+    } else if (status.hosts().stream().anyMatch(ClusterHost::voter)) {
       return status.available() ? "waiting until this host has all objects…" : status.summary();
     } else if (expected() > present) {
       int more = expected() - present;
@@ -95,16 +97,13 @@ final class ClusterSettings {
     return options;
   }
 
-  /** Says which other hosts are there, before this one takes part. */
-  void hasJoined(Vertx vertx) {
-    begins = Cluster.isOldest(vertx);
+  /** Whether the hosts of this cluster keep their objects in memory, whatever the other settings say. */
+  boolean hasNoJournal() {
+    return former;
   }
 
   /** How many hosts begin a new cluster; 0 if this host waits for an existing one. */
   int expected() {
-    if (former) {
-      return begins ? 1 : 0;
-    }
     int given = settings.count(Setting.CLUSTER_EXPECT);
     boolean joins = settings.text(Setting.CLUSTER_CONFIG) != null
         || settings.texts(Setting.CLUSTER_JOIN).stream().anyMatch(seed -> !seed.equals(address.toString()));

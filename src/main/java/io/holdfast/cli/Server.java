@@ -104,7 +104,8 @@ final class Server {
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
     cluster.ifPresent(joined -> joined.check(key, Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
-    journal = settings.flag(Setting.IN_MEMORY) ? new MemoryJournal() : openJournal();
+    journal = settings.flag(Setting.IN_MEMORY) || cluster.filter(ClusterSettings::hasNoJournal).isPresent()
+        ? new MemoryJournal() : openJournal();
   }
 
   private Journal openJournal() {
@@ -166,7 +167,6 @@ final class Server {
     return openVertx()
         .compose(opened -> {
           vertx = opened;
-          cluster.ifPresent(joined -> joined.hasJoined(vertx));
           Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
               failure instanceof BadJournal
                   ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));

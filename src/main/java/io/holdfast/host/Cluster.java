@@ -86,16 +86,14 @@ public final class Cluster {
 
   private static void secure(VertxOptions vertxOptions, ClusterOptions options) {
     ClusterIdentity identity = options.getIdentity();
-    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS)
-        .setSsl(true).setClientAuth(ClientAuth.REQUIRED)
+    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS);
+    if (FormerHosts.isOne(options)) {
+      return;
+    }
+    vertxOptions.getEventBusOptions().setSsl(true).setClientAuth(ClientAuth.REQUIRED)
         .setKeyCertOptions(new PfxOptions().setValue(Buffer.buffer(identity.keyStore()))
             .setPassword(ClusterIdentity.PASSWORD))
         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(identity.certificatePem())));
-  }
-
-  /** Whether no node was in the cluster before this one. */
-  public static boolean isOldest(Vertx vertx) {
-    return memberOf(vertx).map(member -> member.getCluster().getMembers().iterator().next().localMember()).orElse(true);
   }
 
   /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster. */
