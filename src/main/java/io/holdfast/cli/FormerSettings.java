@@ -7,12 +7,8 @@ import java.util.Set;
 
 /** Settings of version 0.1 that have another name now, or none. A file that has them works, and gets a hint. */
 final class FormerSettings {
-  private static final Set<String> WITHOUT_EFFECT = Set.of("journal.shards", "journal.snapshotRecords",
-      "journal.waitingBytes", "journal.reserveBytes", "spinMicros", "limits.answersPerSession", "limits.historyFacts",
-      "limits.historyBytes", "limits.stateBytes", "limits.bridge.strangerFrameBytes", "limits.bridge.strangers",
-      "limits.bridge.handshakeMs", "limits.bridge.owedBytes", "limits.bridge.stallMs", "limits.bridge.registrations",
-      "limits.bridge.unanswered", "limits.python.strangers", "limits.python.handshakeMs", "limits.python.stallMs",
-      "access.reloadMs");
+  private static final Set<String> WITHOUT_EFFECT = Set.of("journal.shards", "spinMicros",
+      "limits.bridge.strangerFrameBytes", "access.reloadMs");
 
   private final Settings settings;
   private final String file;
@@ -27,6 +23,8 @@ final class FormerSettings {
   boolean take(String key, JsonNode value) {
     if (WITHOUT_EFFECT.contains(key)) {
       ignored.add(key);
+    } else if (FormerLimits.isOne(key)) {
+      settings.formerLimits().put(key, value, file + ": " + key);
     } else if (key.equals("http") && value.isTextual()) {
       renamed(key, Setting.HTTP, value);
     } else if (key.equals("cluster") && (value.isTextual() || value.isNull())) {
@@ -51,8 +49,13 @@ final class FormerSettings {
     settings.warn(source + " is called " + now.key() + " now; the old name still works");
   }
 
-  /** Adds one warning about all settings that have no effect. */
+  /** Adds one warning about all settings that have no effect, and one about the former limits. */
   void warn() {
+    List<String> limits = settings.formerLimits().keys();
+    if (!limits.isEmpty()) {
+      settings.warn(file + ": limits of version 0.1 still apply, but few hosts need them; remove those that you have "
+          + "not changed: " + String.join(", ", limits));
+    }
     if (!ignored.isEmpty()) {
       settings.warn(file + ": remove " + String.join(", ", ignored) + ". " + (ignored.size() == 1 ? "This setting has"
           : "These settings have") + " no effect any more: the host uses values that suit every load");

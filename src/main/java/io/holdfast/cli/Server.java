@@ -110,7 +110,7 @@ final class Server {
 
   private Journal openJournal() {
     Path directory = data.resolve("journal");
-    JournalOptions options = new JournalOptions(directory)
+    JournalOptions options = settings.formerLimits().applyTo(new JournalOptions(directory))
         .setSnapshotBytes(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES));
     try {
       DiskJournal.Surroundings surroundings = DiskJournal.Surroundings.of(directory, Server::inOneBurst, this::tell);
@@ -228,8 +228,8 @@ final class Server {
   }
 
   private HostOptions hostOptions() {
-    ObjectLimits limits = new ObjectLimits().setParkedCalls(settings.count(Setting.PARKED_CALLS))
-        .setQueuedCalls(settings.count(Setting.QUEUED_CALLS));
+    ObjectLimits limits = settings.formerLimits().applyTo(new ObjectLimits())
+        .setParkedCalls(settings.count(Setting.PARKED_CALLS)).setQueuedCalls(settings.count(Setting.QUEUED_CALLS));
     return new HostOptions().setTypes(types).setJournal(journal).setLimits(limits).setQuotas(settings.quotas())
         .setReload(() -> reload.future().compose(SettingsReload::run))
         .setMaxObjects(settings.count(Setting.OBJECTS)).setMaxSessions(settings.count(Setting.SESSIONS))
@@ -311,7 +311,7 @@ final class Server {
   }
 
   private Future<Void> openBridge(Endpoint at) {
-    return Bridge.start(host, bridgeOptions(at)).<Void>map(opened -> {
+    return Bridge.start(host, settings.formerLimits().applyTo(bridgeOptions(at))).<Void>map(opened -> {
       bridge = opened;
       return null;
     }).recover(failure -> leftOut(Setting.BRIDGE, at, failure));
@@ -322,7 +322,7 @@ final class Server {
         .setMd5(settings.flag(Setting.PYTHON_MD5)).setTemplates(templates)
         .setMessageBytes(settings.count(Setting.PYTHON_MESSAGE))
         .setConnections(settings.count(Setting.PYTHON_CONNECTIONS)).setGraceMs(settings.whole(Setting.PYTHON_GRACE));
-    return PythonEntrance.start(host, options).<Void>map(opened -> {
+    return PythonEntrance.start(host, settings.formerLimits().applyTo(options)).<Void>map(opened -> {
       python = opened;
       return null;
     }).recover(failure -> leftOut(Setting.PYTHON, at, failure));

@@ -19,6 +19,7 @@ final class Settings {
   private final Map<Setting, String> sources = new EnumMap<>(Setting.class);
   private final List<UsageException> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final FormerLimits formerLimits = new FormerLimits();
   private String formerClusterHost = "127.0.0.1";
 
   private Settings() {
@@ -60,6 +61,10 @@ final class Settings {
 
   void formerClusterHost(String host) {
     formerClusterHost = host;
+  }
+
+  FormerLimits formerLimits() {
+    return formerLimits;
   }
 
   List<String> warnings() {
