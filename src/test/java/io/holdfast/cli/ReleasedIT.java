@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +28,15 @@ class ReleasedIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final String OUTPUT = "   # ";
   private static final String BESIDE = " &";
+  private static final String KILL = "kill %?";
+  private static final Pattern KEY = Pattern.compile("HOLDFAST_AUTHKEY=\\$\\(cat (\\S+)\\) ");
 
   @TempDir
   Path directory;
 
-  private final List<HoldfastProcess> beside = new ArrayList<>();
+  private final Map<String, HoldfastProcess> beside = new HashMap<>(); // by their commands
+  private Path working;
+  private String said = "";
   private String bridge;
   private String python;
 
@@ -41,6 +48,11 @@ class ReleasedIT {
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
     List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
     assertThat(HoldfastProcess.startCommand(directory, Map.of(), unpack).ended().code()).isZero();
+    Path programs = RELEASED.resolve(version).resolve("programs.jar");
+    if (Files.exists(programs)) {
+      Files.copy(programs, directory.resolve("programs.jar"));
+    }
+    working = directory;
     List<String> commands = Files.readAllLines(RELEASED.resolve(version).resolve("programs.txt"));
     List<String> serve = new ArrayList<>(List.of("serve", "--config", "conf/holdfast.json", "--http", "off", "--bridge",
         "127.0.0.1:0", "--python", "127.0.0.1:0"));
@@ -55,25 +67,49 @@ class ReleasedIT {
         run(command, interpreter.program().toString());
       }
     } finally {
-      beside.forEach(HoldfastProcess::close);
+      for (HoldfastProcess program : beside.values()) {
+        List<ProcessHandle> children = program.descendants();
+        program.close();
+        children.forEach(ProcessHandle::destroyForcibly);
+      }
     }
   }
 
   private void run(String line, String interpreter) throws Exception {
     int output = line.indexOf(OUTPUT);
     String command = (output < 0 ? line : line.substring(0, output)).replace("127.0.0.1:7870", bridge)
-        .replace("127.0.0.1:7871", python);
+        .replace("127.0.0.1:7871", python).replace("$SAID", said);
+    Map<String, String> environment = new HashMap<>(Map.of("PYTHONPATH", directory + "/clients/python",
+        "HOLDFAST_COMMAND", "'" + String.join("' '", HostJvm.command()) + "'"));
+    Matcher key = KEY.matcher(command);
+    if (key.lookingAt()) {
+      environment.put("HOLDFAST_AUTHKEY", Files.readString(working.resolve(key.group(1))).strip());
+      command = command.substring(key.end());
+    }
     List<String> words = new ArrayList<>(Arrays.asList(command.replace(BESIDE, "").split(" ")));
     Ended ended;
-    if (words.get(0).equals("./holdfast")) {
+    if (words.get(0).equals("cd")) {
+      working = working.resolve(words.get(1)).normalize();
+      return;
+    } else if (command.startsWith(KILL)) {
+      String part = command.substring(KILL.length());
+      String whole = beside.keySet().stream().filter(each -> each.contains(part)).findFirst().orElseThrow();
+      beside.get(whole).terminate().ended();
+      return;
+    } else if (words.get(0).equals("./holdfast") && !command.endsWith(BESIDE)) {
       words.remove(0);
       words.addAll(1, List.of("--at", bridge));
-      ended = CommandRun.run(directory, Map.of(), words.toArray(String[]::new));
+      ended = CommandRun.run(working, Map.of(), words.toArray(String[]::new));
     } else {
-      HoldfastProcess program = HoldfastProcess.startCommand(directory, Map.of("PYTHONPATH", "clients/python"),
-          words.get(0).equals("java") ? java(words) : replaceFirst(words, interpreter));
+      HoldfastProcess program = words.get(0).equals("node")
+          ? NodeProgram.start(working, words.subList(1, words.size()).toArray(String[]::new))
+          : HoldfastProcess.startCommand(working, environment, program(words, interpreter));
       if (command.endsWith(BESIDE)) {
-        beside.add(program);
+        beside.put(command, program);
+        if (output >= 0) {
+          String beginning = line.substring(output + OUTPUT.length());
+          said = program.awaitLine(beginning).substring(beginning.length()).strip();
+        }
         return;
       }
       ended = program.ended();
@@ -84,14 +120,21 @@ class ReleasedIT {
     }
   }
 
-  private static List<String> replaceFirst(List<String> words, String program) {
-    words.set(0, words.get(0).equals("python3") ? program : words.get(0));
-    return words;
+  private static List<String> program(List<String> words, String interpreter) {
+    String first = words.get(0);
+    if (first.equals("java")) {
+      return java(words);
+    }
+    List<String> command = first.endsWith("/holdfast") ? HostJvm.command()
+        : new ArrayList<>(List.of(first.equals("python3") ? interpreter : first));
+    command.addAll(words.subList(1, words.size()));
+    return command;
   }
 
   /** The same class path, with the present build instead of the jar. */
   private static List<String> java(List<String> words) {
-    List<String> command = new ArrayList<>(List.of(HostJvm.command().get(0), "-Dio.netty.jfr.enabled=false"));
+    List<String> command = HostJvm.command();
+    command.subList(command.indexOf("-cp"), command.size()).clear();
     words.subList(1, words.size()).forEach(word -> command.add(word.replace("target/holdfast-run.jar",
         HostJvm.CLASS_PATH)));
     return command;

@@ -1,0 +1,44 @@
+package io.holdfast.host;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The hosts of {@code serve --cluster FILE}, the cluster of version 0.1. They have no secret, no log and no votes. An
+ * object lives in the memory of the host that has made it, and is lost with that host alone.
+ *
+ * <p>The oldest host does what else the owner does: it decides about names and keeps the sessions. It has nothing that
+ * the others could not tell its successor, so it needs no majority. Halves that cannot see each other both go on.
+ */
+@ApiStatus.Internal
+public final class FormerHosts {
+  /** The check by which members show that they are such hosts. */
+  static final String CHECK = "kind of cluster";
+  /** In place of the id of the cluster's log. */
+  static final String NO_LOG = "";
+  /** In place of what the status says about votes. */
+  static final String SUMMARY = "This cluster keeps no copies: each object lives in the memory of one host, and is "
+      + "lost with it.";
+
+  private static final byte[] NO_SECRET = "a cluster of version 0.1 has no secret".getBytes(StandardCharsets.US_ASCII);
+
+  private FormerHosts() {
+  }
+
+  /** The options of such a host. They still need the file, which says the port. */
+  public static ClusterOptions options(String host) {
+    return new ClusterOptions(host, 0, NO_SECRET).addCheck(CHECK, "0.1");
+  }
+
+  /** Then the event bus is that of plain Vert.x, so that programs which only have the file can use it. */
+  static boolean isOne(ClusterOptions options) {
+    return options.getChecks().containsKey(CHECK);
+  }
+
+  /** Whether no such host runs that is older than this one. */
+  static boolean isOldest(String nodeId, ClusterMembers members, List<String> otherHosts) {
+    return members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
+        .noneMatch(node -> otherHosts.contains(node) && members.shows(node, CHECK));
+  }
+}

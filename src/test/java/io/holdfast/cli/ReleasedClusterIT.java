@@ -1,0 +1,182 @@
+package io.holdfast.cli;
+
+import static io.holdfast.host.LocalCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.bridge.RawClient;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.host.Cluster;
+import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.LocalCluster;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.python.PythonEntrance;
+import io.holdfast.python.PythonOptions;
+import io.holdfast.python.Template;
+import io.holdfast.wire.AuthProof;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The clusters of released versions. See {@code src/test/released/README.md}. */
+class ReleasedClusterIT {
+  private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Map<String, String> KEY = Map.of("HOLDFAST_AUTHKEY",
+      new String(RawClient.KEY, StandardCharsets.UTF_8));
+
+  @TempDir
+  Path directory;
+
+  private final List<Vertx> started = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    await(Future.join(started.stream().map(Vertx::close).toList()), "the end of the cluster");
+  }
+
+  @LongTest
+  @Test
+  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored() throws Exception {
+    PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
+    Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
+    unpack("970a4f76/cluster.tar.gz", directory);
+    String seed = ClusterOfHosts.freeAddress();
+    ClusterOptions options = new ClusterOptions(LOOPBACK, 0, content("secret")).addSeed(seed);
+    List<Vertx> members = List.of(join(new ClusterOptions(LOOPBACK, port(seed), content("secret"))), join(options),
+        join(options));
+    List<Future<Host>> hosts = IntStream.range(0, members.size())
+        .mapToObj(n -> voter(members.get(n), "host" + (n + 1), options)).toList();
+    await(Future.all(hosts), "three hosts");
+    Host host = hosts.get(0).result();
+    assertThat(host.clusterSize()).containsEntry("voters", 3L);
+
+    List<Template> templates = Files.readAllLines(RELEASED.resolve("declared.txt")).stream()
+        .map(line -> Declaration.parse(line, "TYPE", "declared.txt")).map(one -> one.template(one.kind())).toList();
+    byte[] key = content("authkey");
+    String bridge = LOOPBACK + ":"
+        + await(Bridge.start(host, new BridgeOptions(key).setAddress(LOOPBACK, 0)), "a bridge").port();
+    String python = LOOPBACK + ":" + await(PythonEntrance.start(host,
+        new PythonOptions(key).setAddress(LOOPBACK, 0).setTemplates(templates)), "a python entrance").port();
+    assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
+        directory.resolve("authkey"))).last().asString().endsWith("values are there");
+
+    URL programs = RELEASED.resolve("970a4f76/programs.jar").toUri().toURL();
+    try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
+      Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
+      run.setAccessible(true);
+      run.invoke(null, join(options));
+      await(LocalCluster.until(host.vertx(), "the example has counted itself", Duration.ofSeconds(60),
+          () -> hosts.stream().anyMatch(each -> each.result().has("nodes"))), "the example");
+      assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
+    }
+  }
+
+  /** The commands of the README of 25e2062, with directories that two hosts have used alone before. */
+  @LongTest
+  @Test
+  void twoHostsWithAFileShareObjectsAndEitherGoesOnAlone() throws Exception {
+    List<String> addresses = List.of(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
+    try (HoldfastProcess first = serve("25e2062", addresses.get(0), addresses)) {
+      String one = first.awaitBridge();
+      try (HoldfastProcess second = serve("970a4f76", addresses.get(1), addresses)) {
+        String other = second.awaitBridge();
+        assertThat(call(one, "--create", "counter", "hits", "add", "1").out()).containsExactly("1");
+        assertThat(call(other, "hits", "add", "1").out()).containsExactly("2");
+        assertThat(call(other, "--create", "counter", "others", "add", "7").out()).containsExactly("7");
+        assertThat(call(one, "released_counter", "get").onlyError()).contains("NoSuchObject");
+        registerAt(one, 1_001);
+
+        assertThat(first.terminate().ended().err()).anyMatch(line -> line.contains("objects are in memory only"));
+        assertThat(call(other, "--create", "counter", "hits", "add", "1").out()).containsExactly("1");
+        assertThat(call(other, "others", "get").out()).containsExactly("7");
+      }
+    }
+  }
+
+  private HoldfastProcess serve(String version, String own, List<String> all) throws Exception {
+    Path home = Files.createDirectory(directory.resolve(version));
+    unpack(version + "/files.tar.gz", home);
+    Path file = home.resolve("cluster.xml");
+    Files.writeString(file, Files.readString(file)
+        .replaceAll("<port .*</port>", "<port auto-increment=\"false\">" + port(own) + "</port>")
+        .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", all) + "</member>"));
+    Files.writeString(home.resolve("raised.json"), """
+        {"limits": {"bridge": {"registrations": 5000}}, "permitted": {"outbound": ["news.*"]}}
+        """);
+    return HoldfastProcess.start(home, KEY, "serve", "--cluster", "--data", "./data", "--bridge", "127.0.0.1:0",
+        "--config", "raised.json");
+  }
+
+  /** A refusal would come before the answer to the last request. */
+  private static void registerAt(String bridge, int addresses) throws Exception {
+    try (RawClient client = new RawClient(port(bridge))) {
+      byte[] challenge = client.challenge();
+      byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
+      client.prove(new JsonObject(), challenge, nonce, AuthProof.client(RawClient.KEY, challenge, nonce));
+      for (int i = 0; i < addresses; i++) {
+        Buffer frame = new JsonObject().put("type", "register").put("address", "news" + i).toBuffer();
+        client.socket().getOutputStream()
+            .write(Buffer.buffer().appendInt(frame.length()).appendBuffer(frame).getBytes());
+      }
+      assertThat(client.ask("holdfast.objects", new JsonObject().put("op", "status")).getString("type"))
+          .isEqualTo("message");
+    }
+  }
+
+  private Ended call(String bridge, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("call", "--at", bridge));
+    command.addAll(List.of(arguments));
+    return CommandRun.run(directory, KEY, command.toArray(String[]::new));
+  }
+
+  private Vertx join(ClusterOptions options) {
+    Vertx vertx = await(Cluster.join(options), "a clustered Vert.x instance");
+    started.add(vertx);
+    return vertx;
+  }
+
+  private Future<Host> voter(Vertx vertx, String data, ClusterOptions options) {
+    Path journal = directory.resolve(data).resolve("journal");
+    return Host.start(vertx, new HostOptions().setExpectedVoters(3).setJournal(ClusterJournal.open(
+        new JournalOptions(journal), DiskJournal.Surroundings.of(journal, Runnable::run, progress -> { }), LOOPBACK,
+        options.getIdentity())));
+  }
+
+  private byte[] content(String file) throws Exception {
+    return Files.readString(directory.resolve(file)).strip().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static int port(String address) {
+    return Integer.parseInt(address.substring(address.indexOf(':') + 1));
+  }
+
+  private static void unpack(String archive, Path into) throws Exception {
+    List<String> command = List.of("tar", "-xzf", RELEASED.resolve(archive).toString());
+    assertThat(HoldfastProcess.startCommand(into, Map.of(), command).ended().code()).isZero();
+  }
+}
