@@ -578,6 +578,7 @@ public final class Host implements Shareable {
     vertx.cancelTimer(sweep);
     vertx.cancelTimer(idleSweep);
     vertx.cancelTimer(sampling);
+    sessions.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
     return directory.handOver().otherwiseEmpty().eventually(() -> { // without it, the others elect an owner

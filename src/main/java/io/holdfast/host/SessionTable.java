@@ -439,7 +439,7 @@ public final class SessionTable implements SessionLedger {
    * Tells objects which stored answers clients have received, and notices who made calls. Call this every {@link
    * #SWEEP_EVERY_MS}.
    */
-  void sweep() {
+  synchronized void sweep() {
     long nowMs = clock.nowMs();
     sessions.values().forEach(session -> {
       session.sweep(SWEEP_MEMBERS);

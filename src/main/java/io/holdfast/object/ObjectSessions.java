@@ -142,12 +142,12 @@ final class ObjectSessions {
     }
   }
 
-  /** The session has ended: what it has not received goes back. */
+  /**
+   * The session has ended: what it has not received goes back. The journal learns that, and what the session has
+   * confirmed by its floor, so that a replay puts back neither.
+   */
   void putBackUnread(String session, ObjectSession ended) {
-    List<Long> calls = ended.putBackUnread();
-    if (!calls.isEmpty()) { // after a restart, too, it goes back only once
-      notes.received(ended.progress(session), calls);
-    }
+    received(session, ended, ended.putBackUnread());
   }
 
   /** The session has received the answers of these calls. */

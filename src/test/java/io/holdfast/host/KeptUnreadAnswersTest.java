@@ -45,6 +45,28 @@ class KeptUnreadAnswersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void whatAFloorHasConfirmedStaysGoneAfterARestart(boolean endsBefore) {
+    Session session;
+    try (KeptHost host = KeptHost.start(options(false))) {
+      host.make("queue", "jobs").call("jobs", "put", "a");
+      session = host.session(60_000);
+      assertThat(call(host, session, 1, "jobs", "get")).isEqualTo(Value.of("a"));
+      session.advanceFloor(2); // as a read does, which the journal does not get
+      if (endsBefore) {
+        KeptHost.await(host.host().sessions().end(session));
+        assertThat(host.call("jobs", "size")).isEqualTo(Value.of(0));
+      }
+    }
+    try (KeptHost host = KeptHost.start(options(false))) {
+      if (!endsBefore) {
+        KeptHost.await(host.host().sessions().end(host.host().sessions().find(session.id())));
+      }
+      assertThat(host.call("jobs", "size")).isEqualTo(Value.of(0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void unreadItemsReturnAfterARestart(boolean withSnapshot) {
     Session session;
     try (KeptHost host = KeptHost.start(options(withSnapshot))) {
