@@ -86,7 +86,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       if (call instanceof NodeCall remote) {
         remote.moved(mayHaveRun);
       } else {
-        lost(call, false, mayHaveRun, failure.getMessage());
+        lost(call, false, mayHaveRun, failure.getMessage(), endOfWait());
       }
       return true;
     }
@@ -347,7 +347,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     }
     for (Waiting next : all) {
       if (!next.call.isAnswered()) {
-        toOwner(next.call, next.repeats, next.mayHaveRun);
+        toOwner(next.call, next.repeats, next.mayHaveRun, next.untilMs);
       }
     }
   }
@@ -471,7 +471,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       } else if (knowsNames()) {
         call.fail(Router.notFound(call, places.missing(name)));
       } else if (owns) { // in a moment, or another host does
-        await(call, false, false);
+        await(call, false, false, endOfWait());
       } else {
         call.notHere(null);
       }
@@ -488,19 +488,19 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     String name = call.target().name();
     Optional<String> at = placeOf(name);
     if (at.isPresent()) {
-      link.forward(at.get(), call, new Attempt(call, at.get(), false, false));
+      link.forward(at.get(), call, new Attempt(call, at.get(), false, false, endOfWait()));
     } else if (knowsNames() || ObjectPlaces.saysNode(name)) {
       call.fail(Router.notFound(call, places.missing(name)));
     } else if (decides()) {
-      await(call, false, false);
+      await(call, false, false, endOfWait());
     } else {
-      toOwner(call, false, false);
+      toOwner(call, false, false, endOfWait());
     }
   }
 
   @Override
   public void callOwner(Call call) {
-    toOwner(call, true, false);
+    toOwner(call, true, false, endOfWait());
   }
 
   /** Asks the owner's directory, again if the owner changes. */
@@ -513,21 +513,27 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   /**
    * @param repeats whether the call may run twice
    * @param mayHaveRun whether a former owner may have run it
+   * @param untilMs how long it waits for an owner
    */
-  private void toOwner(Call call, boolean repeats, boolean mayHaveRun) {
+  private void toOwner(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
     String now = owner;
     if (now == null) {
-      await(call, repeats, mayHaveRun);
+      await(call, repeats, mayHaveRun, untilMs);
     } else if (!now.equals(nodeId)) {
-      link.forward(now, call, new Attempt(call, now, true, repeats));
+      link.forward(now, call, new Attempt(call, now, true, repeats, untilMs));
     } else if (!link.answerHere(call)) {
       router.call(call);
     }
   }
 
+  /** Until when a call waits for an owner if it begins to now. */
+  private long endOfWait() {
+    return clock.nowMs() + LONGEST_WAIT_MS;
+  }
+
   /** The call goes on when there is an owner, at the latest with the next {@link #check}. */
-  private void await(Call call, boolean repeats, boolean mayHaveRun) {
-    Waiting next = new Waiting(call, repeats, mayHaveRun, clock.nowMs() + LONGEST_WAIT_MS);
+  private void await(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
+    Waiting next = new Waiting(call, repeats, mayHaveRun, untilMs);
     if (closed) {
       giveUp(next);
       return;
@@ -555,12 +561,12 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   /** A host has lost the call. It goes to the next owner if that does no harm. */
-  private void lost(Call call, boolean repeats, boolean mayHaveRun, String why) {
+  private void lost(Call call, boolean repeats, boolean mayHaveRun, String why, long untilMs) {
     if (!mayHaveRun || repeats) {
-      await(call, repeats, mayHaveRun || call.isDoubtful());
+      await(call, repeats, mayHaveRun || call.isDoubtful(), untilMs);
     } else if (call.caller().repeatable()) {
       call.doubt();
-      await(call, false, true);
+      await(call, false, true, untilMs);
     } else {
       call.fail(new Unknown(why));
     }
@@ -572,12 +578,24 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     private final String node;
     private final boolean isForOwner;
     private final boolean repeats;
+    private final long waitedUntilMs;
+    private final long sentMs = clock.nowMs();
 
-    Attempt(Call call, String node, boolean isForOwner, boolean repeats) {
+    /** @param waitedUntilMs how long the call would have waited for an owner */
+    Attempt(Call call, String node, boolean isForOwner, boolean repeats, long waitedUntilMs) {
       this.call = call;
       this.node = node;
       this.isForOwner = isForOwner;
       this.repeats = repeats;
+      this.waitedUntilMs = waitedUntilMs;
+    }
+
+    /**
+     * A host that has stopped stays a member while its JVM lives, and returns each call at once. That is no new wait,
+     * or the call would go back and forth for ever.
+     */
+    private long untilMs() {
+      return clock.nowMs() - sentMs < FAREWELL_MS ? waitedUntilMs : endOfWait();
     }
 
     @Override
@@ -597,10 +615,10 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
         if (!decides()) { // the owner knows better
           places.remember(name, at);
         }
-        link.forward(at, call, new Attempt(call, at, false, repeats));
+        link.forward(at, call, new Attempt(call, at, false, repeats, untilMs()));
       } else {
         forget(name);
-        await(call, repeats, false);
+        await(call, repeats, false, untilMs());
       }
     }
 
@@ -610,7 +628,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       if (mayHaveRun && !isForOwner) { // nobody else has the object, so nobody knows the answer
         call.fail(new Unknown(why));
       } else {
-        ClusterDirectory.this.lost(call, repeats, mayHaveRun, why);
+        ClusterDirectory.this.lost(call, repeats, mayHaveRun, why, untilMs());
       }
     }
 

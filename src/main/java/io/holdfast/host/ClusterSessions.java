@@ -224,8 +224,11 @@ final class ClusterSessions {
       int number = (int) ((IntValue) fields.get(4)).value();
       kept.add(sessions.attach(opened, ClientInfo.of(fields.size() > 5 ? fields.get(5) : null),
           arguments.get(1).equals(Value.of(true)), number,
-          new Elsewhere(from, opened.session(), true)).onFailure(ended ->
-              objectsOf(from).sessionEnded(opened.session(), 0)));
+          new Elsewhere(from, opened.session(), true)).onFailure(e -> {
+            if (e instanceof Denied) { // else it was not kept, and its client may try again
+              objectsOf(from).sessionEnded(opened.session(), 0);
+            }
+          }));
     }
     return kept.size() == 1 ? kept.get(0).map(Value.none()) : Future.succeededFuture(Value.none());
   }

@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -11,6 +12,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.LongTest;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -100,6 +102,41 @@ class StoppingHostTest {
       Host host = cluster.host(new HostOptions());
       Host other = cluster.host(new HostOptions());
       errorsAreTrue(host, await(SharedObjects.connect(other.vertx()), "a client"), host::stop);
+    }
+  }
+
+  @LongTest
+  @Test
+  void aSessionThatTheOwnerCannotStoreIsRefusedAndNotTakenForEnded() {
+    try (LocalCluster cluster = new LocalCluster()) {
+      Host owner = cluster.host(new HostOptions());
+      Host voter = cluster.voter(new HostOptions());
+      Host other = cluster.host(new HostOptions());
+      await(LocalCluster.until(other.vertx(), "two votes", Duration.ofSeconds(60),
+          () -> owner.clusterSize().get("voters").equals(2L)), "two votes");
+      Promise<Void> displaced = Promise.promise();
+      Promise<Void> refused = Promise.promise();
+      long clients = other.vertx().setPeriodic(20, next -> other.sessions().open(60_000, () -> {
+        displaced.tryComplete();
+        return Future.succeededFuture();
+      }).kept().onFailure(e -> refused.tryComplete()));
+      await(voter.stop(), "the end of the majority");
+      await(refused.future(), "a refusal");
+      other.vertx().cancelTimer(clients);
+      await(other.overview(), "all that the owner has said before");
+      assertThat(displaced.future().isComplete()).as("its client hears Denied, and tries no other host").isFalse();
+    }
+  }
+
+  @LongTest
+  @Test
+  void aCallThatComesAfterTheStopWaitsForAnotherOwnerAndThenFails() {
+    try (LocalCluster cluster = new LocalCluster()) {
+      Host host = cluster.host(new HostOptions());
+      SharedObjects client = await(SharedObjects.connect(cluster.host(new HostOptions()).vertx()), "a client");
+      await(host.stop(), "the stop");
+      assertThatThrownBy(() -> await(client.call("hits", "add"), "the end of the call"))
+          .isInstanceOf(HoldfastException.Unavailable.class);
     }
   }
 }

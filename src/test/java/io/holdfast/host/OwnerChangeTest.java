@@ -66,13 +66,19 @@ class OwnerChangeTest {
   }
 
   private static Host owner() {
-    return VOTERS.stream().filter(host -> host.has("stored")).findFirst().orElseThrow();
+    AtomicReference<Host> owner = new AtomicReference<>();
+    until("a host owns the objects", () -> { // the former one may have forgotten them before the next has begun
+      VOTERS.stream().filter(host -> host.has("stored")).findFirst().ifPresent(owner::set);
+      return owner.get() != null;
+    });
+    return owner.get();
   }
 
   /** Raft may fail to hand the log over when the machine is busy. Then the same host may go on. */
   private static void handOver() {
     Host before = owner();
     for (int i = 0; i < 5 && before.has("stored"); i++) {
+      stored(); // a host has the objects a moment before it runs their calls and can hand them over
       await(before.handOver().otherwiseEmpty(), "the hand-over");
       until("a host owns the objects", () -> VOTERS.stream().anyMatch(host -> host.has("stored")));
     }
