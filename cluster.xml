@@ -17,6 +17,8 @@
     <property name="hazelcast.logging.type">slf4j</property>
     <property name="hazelcast.phone.home.enabled">false</property>
     <property name="hazelcast.shutdownhook.enabled">false</property>
+    <!-- Holdfast has metrics of its own. -->
+    <property name="hazelcast.metrics.enabled">false</property>
     <!-- Leave within 5 s, also when other nodes leave or die at the same moment. -->
     <property name="hazelcast.graceful.shutdown.max.wait">5</property>
     <!-- Do not wait for other nodes at the start; they can join later. -->

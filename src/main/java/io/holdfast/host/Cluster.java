@@ -12,8 +12,8 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.JksOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.PfxOptions;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +91,7 @@ public final class Cluster {
       return;
     }
     vertxOptions.getEventBusOptions().setSsl(true).setClientAuth(ClientAuth.REQUIRED)
-        .setKeyCertOptions(new PfxOptions().setValue(Buffer.buffer(identity.keyStore()))
+        .setKeyCertOptions(new JksOptions().setValue(Buffer.buffer(identity.keyStore()))
             .setPassword(ClusterIdentity.PASSWORD))
         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(identity.certificatePem())));
   }

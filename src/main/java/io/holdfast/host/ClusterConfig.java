@@ -47,6 +47,7 @@ final class ClusterConfig {
   private static Config ofAddresses(ClusterOptions options) {
     Config config = new Config().setClusterName("holdfast")
         .setProperty("hazelcast.phone.home.enabled", "false")
+        .setProperty("hazelcast.metrics.enabled", "false")
         .setProperty("hazelcast.shutdownhook.enabled", "false")
         .setProperty("hazelcast.graceful.shutdown.max.wait", "5")
         .setProperty("hazelcast.wait.seconds.before.join", "0")

@@ -150,7 +150,7 @@ public final class ClusterIdentity {
     }
   }
 
-  /** Key and certificate as PKCS #12, with {@link #PASSWORD}. */
+  /** Key and certificate as JKS, with {@link #PASSWORD}. */
   public byte[] keyStore() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
@@ -162,7 +162,7 @@ public final class ClusterIdentity {
   }
 
   private KeyStore store() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
+    KeyStore store = KeyStore.getInstance("JKS"); // PKCS #12 stretches the password: a fifth of a host's start
     store.load(null, null);
     store.setKeyEntry("holdfast", key, PASSWORD.toCharArray(), new Certificate[] {certificate});
     return store;
