@@ -97,8 +97,8 @@ final class DiskRoom {
     return snapshotBytes + reserveBytes / 2;
   }
 
-  /** In the unit of the limits, and of {@code df -h}. */
+  /** In the unit of the limits, and of {@code df -h}. Rounds down, or too little room could look like enough. */
   static String megabytes(long bytes) {
-    return String.format(Locale.ROOT, "%.1f MiB", Math.max(0, bytes) / (double) (1 << 20));
+    return String.format(Locale.ROOT, "%.1f MiB", Math.floor(Math.max(0, bytes) * 10.0 / (1 << 20)) / 10);
   }
 }

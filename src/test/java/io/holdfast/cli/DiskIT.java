@@ -104,7 +104,7 @@ class DiskIT {
       try {
         await(dict.put("key-" + kept, CHUNK, Optional.empty()));
       } catch (ExecutionException e) {
-        assertThat(e.getCause()).isInstanceOf(Unavailable.class).hasMessageContaining("MB free, ");
+        assertThat(e.getCause()).isInstanceOf(Unavailable.class).hasMessageContaining("MiB free, ");
         return kept;
       }
     }

@@ -54,7 +54,7 @@ class SnapshotRoomTest extends JournalOnDisk {
       Events.until(() -> !warnings.isEmpty(), "a warning");
       room.set(5 * MIB);
       Events.until(() -> !snapshots("snapshot\\.[\\d_]+").isEmpty(), "a snapshot");
-      assertThat(warnings).singleElement().asString().contains("0.8 MiB free, about 4.5 MiB needed");
+      assertThat(warnings).singleElement().asString().contains("0.7 MiB free, about 4.5 MiB needed");
     } finally {
       logger.detachAppender(lines);
       await(journal.close(), "the journal to close");
