@@ -5,6 +5,8 @@ owner_is_killed.py KEY OWNER OTHER OTHERS_PYTHON_PORT. Prints "ready", reads a l
 import asyncio
 import contextlib
 import multiprocessing
+import os
+import signal
 import sys
 import threading
 from multiprocessing.managers import BaseManager
@@ -26,6 +28,13 @@ def wait_until_killed():
     manager.named("py-killed").Queue().get()
 
 
+def wait_until_stopped():
+    """Its host lives on, so only its silence tells that it is gone."""
+    manager = holdfast.Manager(hosts[1], key, lease=1, idle=10)
+    with manager.named("py-stopped").Lock():
+        manager.named("py-unread").Queue().get()
+
+
 def until_somebody_waits(proxy):
     while not proxy._call("describe")["waiting"]:
         pass
@@ -41,6 +50,11 @@ async def main():
     bob = stock.Employee("bob", 100)
     assert bob.raise_salary(10) == 110
 
+    unread, hits = manager.named("py-unread").Queue(), manager.named("py-hits").Counter()
+    stopped = multiprocessing.get_context("spawn").Process(target=wait_until_stopped, daemon=True)
+    stopped.start()
+    until_somebody_waits(unread)
+
     holds, ends = threading.Event(), threading.Event()
     threading.Thread(target=lambda: (manager.named("py-thread").Lock().acquire(), holds.set(), ends.wait())).start()
     holds.wait()
@@ -53,6 +67,10 @@ async def main():
             until_somebody_waits(killed)
             until_somebody_waits(lock)
             cancelled.put("on its way")  # the event loop stands, so the answer stays unread
+            os.kill(stopped.pid, signal.SIGSTOP)
+            unread.put("never read")
+            brief, lost = manager.named("py-brief").Lock().lease(1), threading.Event()
+            brief.on_lost(lambda why: lost.set())
             input("ready\n")
             victim.kill()
             victim.join()
@@ -68,8 +86,14 @@ async def main():
     assert idle_items[:] == list(range(5000))
     killed.put("for the living")
     assert killed.get_nowait() == "for the living"
-    for name in ("py-lock", "py-thread"):
+    for name in ("py-lock", "py-thread", "py-stopped"):
         assert idle.named(name).Lock().acquire(timeout=PATIENCE / 2), name
+    assert unread.get(timeout=PATIENCE) == "never read"
+    stopped.kill()
+    assert lost.wait(PATIENCE)
+    with contextlib.suppress(holdfast.StaleToken):
+        holdfast.guarded(hits, brief).add(5)
+    assert hits.get() == 0
     assert bob.raise_salary(10) == 121
     print("done", flush=True)
 

@@ -140,7 +140,7 @@ class BridgePathTest extends BridgeHost {
   @Test
   void aWrongKeyIsDenied() {
     assertThatThrownBy(() -> await(BridgePath.connect(vertx(), BridgeAddress.of("127.0.0.1", proxy.port(),
-        new byte[] {9}))))
+        new byte[] {8}))))
         .isInstanceOf(Denied.class).hasMessageContaining("the client has a wrong key");
   }
 

@@ -6,6 +6,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.TestExtent;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -161,7 +162,10 @@ class JavaArtifactIT {
     return Files.readString(Path.of("pom.xml")).replaceAll("(?s).*?<version>(.*?)<.*", "$1");
   }
 
-  /** The local repository, as it would be if Holdfast were installed there: all but Holdfast are links. */
+  /**
+   * A local repository in which Holdfast is installed. In a full run it has nothing else, as for a new user; otherwise
+   * it has links to what this machine has downloaded.
+   */
   private Path repository() throws IOException {
     Path there = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
         .filter(entry -> entry.getFileName().toString().startsWith("vertx-core-")).findFirst().orElseThrow();
@@ -169,8 +173,10 @@ class JavaArtifactIT {
       there = there.getParent();
     }
     Path repository = directory.resolve("repository");
-    link(there, repository, "io");
-    link(there.resolve("io"), repository.resolve("io"), "holdfast");
+    if (!TestExtent.isFull()) {
+      link(there, repository, "io");
+      link(there.resolve("io"), repository.resolve("io"), "holdfast");
+    }
     String version = ownVersion();
     Path holdfast = Files.createDirectories(repository.resolve("io/holdfast/holdfast/" + version));
     Files.copy(Path.of("pom.xml"), holdfast.resolve("holdfast-" + version + ".pom"));

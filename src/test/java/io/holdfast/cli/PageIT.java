@@ -7,6 +7,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.types.SharedLimiter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -222,6 +224,22 @@ class PageIT {
       assertThat(browser.text("a.queue[href='#object/letters'] .depth")).isEqualTo("2");
     } finally {
       await(objects.call("letters", "drop")); // clearing a queue keeps its dead letters, which are shown as stuck
+    }
+  }
+
+  @Test
+  void aScheduleShowsItsNextJobAndALimiterWhoWaits() throws Exception {
+    await(objects.schedule("plans").after("remind ann", 7_230_000, ObjectCall.of("invoices", "put", "ann")));
+    SharedLimiter mails = objects.limiter("mails", 1, 7_230_000);
+    await(mails.acquire());
+    mails.acquire();
+    try {
+      browser.await(".hold[href='#object/plans']", "remind ann");
+      browser.await(".hold[href='#object/mails']", "all callers");
+      browser.await(".hold[href='#object/mails'] .waiter", "");
+    } finally {
+      await(objects.drop("plans"));
+      await(objects.drop("mails"));
     }
   }
 

@@ -91,7 +91,10 @@ class ServeIT {
           + "\"python\":\"127\\.0\\.0\\.1:[1-9][0-9]*\","
           + "\"http\":null,\"data\":\"[^\"]+\",\"version\":\"[^\"]+\"\\}");
       assertThat(Path.of(new JsonObject(ready.substring(6)).getString("data")).toRealPath()).hasToString(data);
+      await(connect(new JsonObject(ready.substring(6)).getString("bridge"), madeKey()).close());
       Ended ended = host.terminate().ended();
+      assertThat(ended.err()).as("what a client that closes leaves in the log").noneMatch(line ->
+          line.contains("Exception"));
       assertThat(ended.code()).isZero();
       assertThat(ended.out()).containsExactly(ready);
       assertThat(String.join("\n", ended.err())).contains("kept in " + data).contains("data/authkey");

@@ -76,7 +76,7 @@ class StockProgramNamesTest {
         who = run(bridge, "who stock");
       } while (!who.contains("WAITING"));
       List<String> names = programs.stream().map(program -> "shop.py " + program.pid()).toList();
-      assertThat(who).contains(names);
+      assertThat(run(bridge, "who stock")).as("the second may have come amid the last look").contains(names);
       assertThat(run(bridge, "clients")).contains(names);
       assertThat(run(bridge, "top --once")).contains(names);
     } finally {

@@ -9,6 +9,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.ClientInfo;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.types.SharedLimiter;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -122,5 +123,16 @@ class WhoCommandsTest {
     assertThat(host.run("who", "plans").out().get(1)).matches("remind ann +job +1 +\\d+ s +2 h.* +-");
     assertThat(String.join("\n", host.runAsAna("top", "--once").out()))
         .containsPattern("plans +schedule +held +remind ann in 2 h");
+  }
+
+  @Test
+  void whoAndTopShowWhoWaitsForALimiter() throws Exception {
+    SharedLimiter mails = host.connect("web-2").limiter("mails", 1, 7_230_000);
+    await(mails.acquire());
+    mails.acquire();
+    await(mails.available());
+    assertThat(host.run("who", "mails").out().get(1)).matches("all callers +permit +1 +\\d+ s +2 h.* +-");
+    assertThat(String.join("\n", host.runAsAna("top", "--once").out()))
+        .containsPattern("mails +limiter .* all callers .*web-2");
   }
 }
