@@ -31,6 +31,8 @@
     <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler}</test.jvm.options>
     <!-- most tests end before an optimizing compiler or several collector threads pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
+    <!-- many unit tests wait for disks and timers: four at a time keep two processors busy -->
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencyManagement>
@@ -331,8 +333,7 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
-          <!-- many tests wait for disks, processes and timers: three at a time keep two processors busy -->
-          <forkCount>3</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -500,6 +501,7 @@
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
             <executions>
               <execution>

@@ -56,10 +56,16 @@ class ArchiveIT {
 
   @AfterEach
   void allowToDelete() throws Exception {
-    // the launcher may still make an archive of classes
-    ProcessHandle.allProcesses().filter(process -> process.info().commandLine().orElse("").contains(release.toString()))
-        .forEach(process -> process.onExit().join());
+    for (List<ProcessHandle> left = ofRelease(); !left.isEmpty(); left = ofRelease()) {
+      left.forEach(ProcessHandle::destroyForcibly); // the launcher may still make an archive of classes
+      left.forEach(process -> process.onExit().join());
+    }
     run(List.of("chmod", "-R", "u+w", release.toString()));
+  }
+
+  private List<ProcessHandle> ofRelease() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.info().commandLine().orElse("").contains(release.toString())).toList();
   }
 
   private void run(List<String> command) throws Exception {

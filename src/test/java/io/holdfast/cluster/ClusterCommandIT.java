@@ -149,7 +149,7 @@ class ClusterCommandIT {
     HostProcess lost = cluster.others().get(0);
     HostProcess other = cluster.others().get(1);
     assertThat(done(other, "status").text()).contains("survives the loss of any one host");
-    assertThat(Calls.await(cluster.connect(vertx, other).counter("hits").add(), "add")).isEqualTo(1);
+    assertThatARemovedHostStaysRemoved(owner, lost, other);
 
     lost.kill();
     awaitAway(owner, lost);
@@ -181,13 +181,8 @@ class ClusterCommandIT {
   }
 
   /** A removed host that comes back does not vote again, unless somebody says so. */
-  @Test
-  void aRemovedHostStaysRemovedWhenItRestarts() throws Exception {
-    cluster.add(3, "--expect", "3", "--declare", "hits=counter");
-    cluster.startAll();
-    HostProcess owner = cluster.owner();
-    HostProcess away = cluster.others().get(0);
-    HostProcess there = cluster.others().get(1);
+  private void assertThatARemovedHostStaysRemoved(HostProcess owner, HostProcess away, HostProcess there)
+      throws Exception {
     away.stop();
     done(there, "remove", address(away));
     away.start().awaitReady();

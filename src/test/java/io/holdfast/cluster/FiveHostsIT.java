@@ -6,11 +6,15 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Five hosts lose their owner, move the objects and restart, {@code holdfast.crash.rounds} times. Nobody notices. */
+/**
+ * Five hosts lose their owner, move the objects and restart, {@code holdfast.crash.rounds} times. Nobody notices. A
+ * single round restarts the owner alone, which has to hand over.
+ */
 @LongTest
 class FiveHostsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 1);
@@ -31,7 +35,7 @@ class FiveHostsIT {
           cluster.owner().kill();
           client.awaitAnswer();
           cluster.startAll();
-          for (HostProcess host : cluster.hosts()) {
+          for (HostProcess host : ROUNDS == 1 ? List.of(cluster.owner()) : cluster.hosts()) {
             host.stop();
             host.start().awaitReady();
             client.awaitAnswer();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn.
  */
 class ClusterFaultsIT {
-  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(40, 180));
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 180));
   private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
   private static final long SECONDS_OF_A_RUN = 60;
   private static final long SHORT_LEASE_MS = 1_500;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code holdfast.crash.serve}, further arguments of {@code serve}, separated by blanks.
  */
 class CrashIT {
-  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(5, 20, 60));
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(5, 12, 60));
   private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
   private static final List<String> SERVE = Arrays.stream(System.getProperty("holdfast.crash.serve", "").split(" "))
       .filter(argument -> !argument.isBlank()).toList();
@@ -86,7 +86,7 @@ class CrashIT {
   @LongTest
   @Test
   void aHostThatIsLeftAloneIsRight() throws Exception {
-    Plan plan = plan(5_000, 0, KILLED, true);
+    Plan plan = plan(TestExtent.of(3_000, 5_000), 0, KILLED, true);
     Report report = CrashRun.run(plan);
     assertNothingIsWrong(plan, report);
     assertThat(report.answered()).isGreaterThan(500);

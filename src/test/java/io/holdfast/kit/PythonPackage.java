@@ -29,8 +29,8 @@ public record PythonPackage(PythonScript.Interpreter python, Path folder) {
       Path unfinished = Files.createTempDirectory(folder.getParent(), name);
       try {
         PythonScript.run(python.program(), List.of("-m", "pip", "install", "--quiet", "--disable-pip-version-check",
-            "--retries", "0", "--timeout", "20", "--only-binary", ":all:", "--target", unfinished.toString(), name),
-            Map.of(), INSTALL_S);
+            "--retries", "0", "--timeout", "20", "--only-binary", ":all:", "--no-compile", "--target",
+            unfinished.toString(), name), Map.of(), INSTALL_S);
         Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         return new PythonPackage(python, folder);
       } catch (AssertionError refused) {
