@@ -60,7 +60,7 @@ final class Contestant implements AutoCloseable {
   private static Contestant holdfast(String name, Path data, String classpath, String jvmOptions,
       List<String> more) throws Exception {
     List<String> command = java(classpath, jvmOptions.isEmpty() ? List.of() : List.of(jvmOptions.split(" ")));
-    command.addAll(List.of("io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off",
+    command.addAll(List.of("io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "off",
         "--data", data.toString()));
     command.addAll(more);
     for (int i = 0; i < Work.TARGETS; i++) {
