@@ -65,6 +65,8 @@ public final class Host implements Shareable {
   private static final int FULL_PERCENT = 90;
   /** How long a garbage collection waits for what is being dropped before it. */
   private static final long RELIEF_MS = 1_000;
+  /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
+  private static final long LONGEST_HAND_OVER_MS = 10_000;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Drops objects when the host is short of memory. */
@@ -581,7 +583,8 @@ public final class Host implements Shareable {
     sessions.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
-    return directory.handOver().otherwiseEmpty().eventually(() -> { // without it, the others elect an owner
+    Future<Void> handedOver = directory.handOver().timeout(LONGEST_HAND_OVER_MS, TimeUnit.MILLISECONDS);
+    return handedOver.otherwiseEmpty().eventually(() -> { // without it, the others elect an owner
       router.close();
       return address.close();
     }).eventually(() -> objects.end(reason)).eventually(journal::close)

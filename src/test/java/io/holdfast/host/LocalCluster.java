@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -101,7 +102,13 @@ public final class LocalCluster implements AutoCloseable {
   public void close() {
     List<Future<Void>> closing = started.stream().map(Vertx::close).toList();
     // Hazelcast waits for members that were killed or paused, several times in a row.
-    await(Future.join(closing), "the end of the cluster", Duration.ofSeconds(60));
+    try {
+      await(Future.join(closing), "the end of the cluster", Duration.ofSeconds(60));
+    } catch (AssertionError late) {
+      System.err.println("the nodes, in the order of their starts: " + closing);
+      Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)).forEach(System.err::print);
+      throw late;
+    }
     directories.forEach(LocalCluster::delete);
   }
 

@@ -56,6 +56,7 @@ class OwnerChangeTest {
 
   @AfterAll
   static void stop() {
+    stored(); // the last hand-over is over
     CLUSTER.close();
   }
 
