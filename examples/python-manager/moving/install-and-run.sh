@@ -24,8 +24,8 @@ until grep -qs READY host.log; do
 done
 bridge=$(sed 's/.*"bridge":"\([^"]*\)".*/\1/' host.log)
 python=$(sed 's/.*"python":"\([^"]*\)".*/\1/' host.log)
-holdfast worker after:Shop --at "$python" --authkey-file data/authkey >worker.log &
-until grep -qs READY worker.log; do
+holdfast worker after:Shop --at "$python" --authkey-file data/authkey --processes 1 >worker.log &
+until [ "$(grep -cs READY worker.log)" = 2 ]; do # one process has the objects, and one runs functions
   kill -0 $!
   sleep 0.1
 done

@@ -109,6 +109,9 @@ class ReleasedIT {
         if (output >= 0) {
           String beginning = line.substring(output + OUTPUT.length());
           said = program.awaitLine(beginning).substring(beginning.length()).strip();
+          if (words.get(0).endsWith("/holdfast")) { // a worker: one process has its objects, and one its functions
+            program.awaitLine(beginning);
+          }
         }
         return;
       }
