@@ -369,6 +369,8 @@ class OwnerChangeTest {
     until("calls run", () -> added.get() > 1_000);
     VOTERS.remove(leaving);
     await(leaving.stop(), "the stop");
+    await(leaving.vertx().close(), "the end of its member"); // until then, the others take it for a host that hangs
+    until("the others know it", () -> hosts().stream().allMatch(host -> host.clusterSize().get("members").equals(3)));
     int now = added.get();
     until("calls run at the next owner", () -> added.get() > now + 1_000);
     enough.set(true);
