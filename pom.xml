@@ -334,7 +334,6 @@
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${test.forks}</forkCount>
-          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

@@ -55,6 +55,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private static final long LOOK_FOR_ROOM_MS = 200;
   private static final long LOOK_FOR_OWNER_MS = 20;
   private static final long LONGEST_REQUEST_MS = 60_000;
+  private static final long LONGEST_CLOSE_MS = 15_000;
   private static final long LONGEST_MOVE_MS = 3_000;
   private static final long LONGEST_REQUEST_TO_MOVE_MS = 1_000; // then this host is still the owner, or another is soon
   /** How long after a failure the disk is tried again. */
@@ -665,7 +666,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
         owner.end("the host has stopped; connect to another host, or try again later");
       }
       if (server != null) {
-        server.close();
+        closeRatis();
       }
       patient.shutdown();
       forgetter.shutdown();
@@ -674,5 +675,24 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
       worker.shutdown();
       return null;
     });
+  }
+
+  /** Ratis can deadlock if it is closed amid an election. It may still write then, so the directory stays locked. */
+  private void closeRatis() throws IOException, InterruptedException {
+    Thread closing = DiskJournal.thread("journal-close").newThread(() -> {
+      try {
+        server.close();
+      } catch (IOException e) {
+        log.warn("the log in {} was not closed well", files.directory(), e);
+      }
+    });
+    closing.start();
+    closing.join(LONGEST_CLOSE_MS);
+    if (closing.isAlive()) {
+      String why = "the log in " + files.directory() + " did not close, so it stays locked until this process ends. "
+          + "Acknowledged changes are safe; end the process before a host starts there again";
+      log.warn(why);
+      throw new IOException(why);
+    }
   }
 }
