@@ -173,7 +173,8 @@ public final class JointTurn extends JoinCall {
       answerOriginal(result, failure);
     } else {
       seenKept.onComplete(seen -> answerOriginal(result, seen.succeeded() ? failure : new Unavailable(
-          "the journal could not confirm the state that the batch saw: " + seen.cause().getMessage())));
+          "the journal could not confirm the state that the batch saw: " + seen.cause().getMessage()
+          + ". The batch changed nothing; repeat it")));
     }
   }
 
