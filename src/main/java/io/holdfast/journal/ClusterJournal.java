@@ -34,6 +34,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -85,6 +87,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private final AtomicReference<Throwable> failure = new AtomicReference<>(); // of a write; null if the log works
   private volatile long failedNs; // when that was, or when the disk was tried last
   private volatile boolean reopening;
+  private volatile Future<Void> handingOver = Future.succeededFuture(); // the latest hand-over
   private volatile String unreadable; // why the log cannot be read; null if it can be
   private volatile RaftServer server; // null before the start
   private volatile int port; // 0 until others can connect
@@ -142,9 +145,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
       replica = restored;
       SchemaFile.check(options.getDirectory(), replica.schema());
       prepareFiles();
-      server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id())).setStateMachineRegistry(this::follow)
-          .setProperties(RatisSettings.voter(files.directory().getParent()))
-          .setParameters(transport.parameters()).build();
+      server = RatisSettings.voter(id(), files.directory().getParent(), transport, this::follow);
       server.start();
       port = server.getServerRpc().getInetSocketAddress().getPort();
       setAddress(id(), host, port);
@@ -279,13 +280,18 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
       return head;
     }
 
-    /** The objects have changes that the log does not have. Another term begins with what it has. */
+    /**
+     * The objects have changes that the log does not have. Another term begins with what it has. Ratis also refuses
+     * entries during a hand-over; to step down then would let any voter win, and later than the chosen one.
+     */
     @Override
     public void lost(Ownership term, Throwable why) {
-      if (owner() == term && isLeader()) {
-        log.warn("an entry was not stored ({}); the objects are read again", String.valueOf(why));
-        beginAnotherTerm();
-      }
+      handingOver.onComplete(over -> {
+        if (owner() == term && isLeader()) {
+          log.warn("an entry was not stored ({}); the objects are read again", String.valueOf(why));
+          beginAnotherTerm();
+        }
+      });
     }
 
     @Override
@@ -311,7 +317,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
               requests.incrementAndGet()));
           beginAnotherTerm();
         } catch (IOException e) {
-          log.warn("this host may still become the owner of the objects, though it cannot store them", e);
+          log.warn("this host may still become the owner of the objects, though it cannot store them: {}",
+              e.getMessage());
         }
       });
     }
@@ -371,8 +378,12 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */
   private void shorten() {
     reply(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(self, server.getId(), group,
-        requests.incrementAndGet(), LONGEST_REQUEST_MS)))
-        .onFailure(e -> log.warn("could not shorten the log; the next snapshot will", e));
+        requests.incrementAndGet(), LONGEST_REQUEST_MS))).onFailure(e -> {
+          // Ratis lets the timer of an earlier request fail a later one, and refuses requests while it closes
+          if (!(e.getCause() instanceof TimeoutIOException || e.getCause() instanceof ServerNotReadyException)) {
+            log.warn("could not shorten the log ({}); the next snapshot will", e.getMessage());
+          }
+        });
   }
 
   @Override
@@ -509,6 +520,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   }
 
   private void removeGroup() throws IOException {
+    CacheEviction.stop(server);
     requireSuccess(server.groupManagement(GroupManagementRequest.newRemove(self, server.getId(),
         requests.incrementAndGet(), group, false, false)));
     CompletableFuture.runAsync(() -> { }, forgetter).join(); // so that nothing is forgotten which is read after this
@@ -635,11 +647,18 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   public Future<Void> handOver(String voter) {
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
-        : (room.forEntries() ? owner.queue().barrier() : Future.<Void>succeededFuture()).compose(stored ->
-            step(new TransferLeadershipRequest(self, server.getId(), group, requests.incrementAndGet(),
-                RaftPeerId.valueOf(voter), LONGEST_REQUEST_TO_MOVE_MS)))
+        : (room.forEntries() ? owner.queue().barrier() : Future.<Void>succeededFuture())
+            .compose(stored -> transfer(voter))
             .recover(e -> isLeader() ? Future.failedFuture(e)
                 : awaitNext(voter, System.nanoTime() + LONGEST_MOVE_MS * 1_000_000));
+  }
+
+  private Future<Void> transfer(String voter) {
+    Promise<Void> over = Promise.promise();
+    handingOver = over.future(); // before Ratis refuses an entry
+    step(new TransferLeadershipRequest(self, server.getId(), group, requests.incrementAndGet(),
+        RaftPeerId.valueOf(voter), LONGEST_REQUEST_TO_MOVE_MS)).onComplete(over);
+    return over.future();
   }
 
   /** Looks for itself who got the votes: the timer of an earlier hand-over makes Ratis give up a later one. */
@@ -677,10 +696,11 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     });
   }
 
-  /** Ratis can deadlock if it is closed amid an election. It may still write then, so the directory stays locked. */
+  /** Ratis waits for ever for a disk that hangs. It may still write then, so the directory stays locked. */
   private void closeRatis() throws IOException, InterruptedException {
     Thread closing = DiskJournal.thread("journal-close").newThread(() -> {
       try {
+        CacheEviction.stop(server);
         server.close();
       } catch (IOException e) {
         log.warn("the log in {} was not closed well", files.directory(), e);

@@ -88,6 +88,7 @@ final class LogReplay extends BaseStateMachine {
   void closeRatis() {
     try {
       if (server != null) {
+        CacheEviction.stop(server);
         server.close();
       }
     } catch (IOException | RuntimeException e) {

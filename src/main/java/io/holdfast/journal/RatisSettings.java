@@ -1,11 +1,15 @@
 package io.holdfast.journal;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -22,7 +26,8 @@ final class RatisSettings {
   static final int MOST_ELECTION_MS = 700;
 
   private static final SizeInBytes ENTRY = SizeInBytes.valueOf(SegmentFile.MOST_ENTRY_BYTES);
-  /** A member must not close its log after its process was paused. One that is alone must not step down, either. */
+  private static final TimeDuration LEAST_ELECTION = TimeDuration.valueOf(LEAST_ELECTION_MS, TimeUnit.MILLISECONDS);
+  /** A member must neither close its log nor step down only because its process was paused. */
   private static final TimeDuration NEVER = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
 
   /** Enough for the one entry. */
@@ -39,21 +44,34 @@ final class RatisSettings {
     RaftProperties settings = common(directory);
     settings.set(RaftConfigKeys.Rpc.TYPE_KEY, LoneMember.class.getName());
     RaftServerConfigKeys.setSleepDeviationThreshold(settings, TimeDuration.valueOf(1, TimeUnit.SECONDS));
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, NEVER);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(settings, TimeDuration.valueOf(10, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(settings, TimeDuration.valueOf(20, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.Log.setPreallocatedSize(settings, PREALLOCATED);
     return settings;
   }
 
-  /** For a voter of a cluster. */
-  static RaftProperties voter(Path directory) {
+  /**
+   * Makes the server of a voter, and does not start it.
+   *
+   * <p>Ratis has one setting for two times. The server reads it once, as the pause of the JVM after which an owner
+   * steps down. That is never needed: the others depose an owner that is away, and its lease ends by the clock. Each
+   * log reads it again, as the time for which a former owner asks for no votes. That must be short.
+   */
+  static RaftServer voter(String id, Path directory, VoterTransport transport, StateMachine.Registry logs)
+      throws IOException {
+    RaftProperties settings = voter(directory);
+    return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setProperties(settings)
+        .setParameters(transport.parameters()).setStateMachineRegistry(group -> {
+          RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, LEAST_ELECTION);
+          return logs.apply(group);
+        }).build();
+  }
+
+  private static RaftProperties voter(Path directory) {
     RaftProperties settings = common(directory);
-    TimeDuration least = TimeDuration.valueOf(LEAST_ELECTION_MS, TimeUnit.MILLISECONDS);
     settings.set(RaftConfigKeys.Rpc.TYPE_KEY, VoterTransport.OfVoters.class.getName());
-    RaftServerConfigKeys.Rpc.setTimeoutMin(settings, least);
+    RaftServerConfigKeys.Rpc.setTimeoutMin(settings, LEAST_ELECTION);
     RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.valueOf(MOST_ELECTION_MS, TimeUnit.MILLISECONDS));
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, least);
     RaftServerConfigKeys.setStagingTimeout(settings, LONGEST_ARRIVAL);
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false); // else each entry takes a thread more
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, TimeDuration.ZERO);
@@ -68,6 +86,7 @@ final class RatisSettings {
     RaftProperties settings = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(settings, List.of(directory.toFile()));
     RaftServerConfigKeys.setCloseThreshold(settings, NEVER);
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, NEVER);
     RaftServerConfigKeys.RetryCache.setExpiryTime(settings, TimeDuration.valueOf(1, TimeUnit.SECONDS));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, ENTRY);
     RaftServerConfigKeys.Log.setWriteBufferSize(settings, SizeInBytes.valueOf(ENTRY.getSize() + 64));

@@ -8,14 +8,18 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.wire.ClusterIdentity;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,11 +28,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several voters in one JVM, without hosts around them. */
+@LongTest
 class ClusterJournalTest {
   private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 10;
@@ -41,6 +49,7 @@ class ClusterJournalTest {
   private final List<Voter> voters = new ArrayList<>();
   private final List<Path> disks = new ArrayList<>();
   private long said;
+  private long snapshotBytes = 64 << 20;
 
   @TempDir
   Path directory;
@@ -53,8 +62,9 @@ class ClusterJournalTest {
 
     Voter(Path disk) {
       this.disk = disk;
-      Path data = disk.resolve("journal");
-      journal = ClusterJournal.open(new JournalOptions(data).setReserveBytes(1_000), new DiskJournal.Surroundings(
+      JournalOptions options = new JournalOptions(disk.resolve("journal")).setReserveBytes(1_000)
+          .setSnapshotBytes(snapshotBytes);
+      journal = ClusterJournal.open(options, new DiskJournal.Surroundings(
           System::currentTimeMillis, () -> measures ? disk.toFile().getUsableSpace() : Long.MAX_VALUE, Runnable::run,
           progress -> { }), "127.0.0.1", identity);
       await(journal.start(replica), "a start");
@@ -263,5 +273,74 @@ class ClusterJournalTest {
       await(owner.journal.handOver(next.journal.id()), "hand-over " + i);
       await("the next owner", next::owns);
     }
+  }
+
+  /** The owner is alone, and the beginning of its log is gone. @return a voter that waits for its vote */
+  private Voter newcomer() throws Exception {
+    snapshotBytes = 20_000;
+    start(1);
+    LogFiles files = new LogFiles(owner().disk.resolve("journal"));
+    while (files.segments().get(0).first() == 0) {
+      say(30);
+      append(Records.said("nobody", 2, 1, "w".repeat(3_000_000))); // only segments that are full are deleted
+    }
+    Voter newcomer = new Voter(Files.createDirectory(directory.resolve("new")));
+    await(newcomer.journal.begin("the cluster", List.of()), "an empty log");
+    return newcomer;
+  }
+
+  private void giveVotes() {
+    await(owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList()), "the first attempt");
+  }
+
+  /** Ratis hears nothing of a voter while its snapshot is on the way. */
+  @Test
+  void aNewVoterGetsItsVoteThoughItIsSilentForLongerThanThreeElections() throws Exception {
+    ClusterJournal newcomer = newcomer().journal;
+    try (Socket deaf = new Socket()) {
+      deaf.bind(new InetSocketAddress(newcomer.host(), 0));
+      ClusterJournal.setAddress(newcomer.id(), newcomer.host(), deaf.getLocalPort());
+      watching.schedule(() -> ClusterJournal.setAddress(newcomer.id(), newcomer.host(), newcomer.port()),
+          5L * RatisSettings.MOST_ELECTION_MS, TimeUnit.MILLISECONDS);
+      giveVotes();
+    }
+    assertThat(owner().journal.voters()).hasSize(2);
+  }
+
+  @Test
+  void aSnapshotThatHasArrivedIsForcedToTheDiskBeforeItReplacesAnything() throws Exception {
+    Voter newcomer = newcomer();
+    Path recorded = directory.resolve("forces.jfr");
+    try (Recording recording = new Recording()) {
+      recording.enable("jdk.FileForce").withThreshold(Duration.ZERO);
+      recording.start();
+      giveVotes();
+      recording.dump(recorded);
+    }
+    String log = new LogFiles(newcomer.disk.resolve("journal")).directory() + "/";
+    assertThat(RecordingFile.readAllEvents(recorded).stream().sorted(Comparator.comparing(RecordedEvent::getStartTime))
+        .map(force -> String.valueOf(force.getString("path"))).filter(path -> path.startsWith(log))
+        .map(path -> path.substring(log.length()).replaceAll("tmp/.*snapshot\\.\\d+_\\d+", "the arrived file")))
+        .containsSubsequence("the arrived file", "sm");
+  }
+
+  @Test
+  void anEntryThatComesAmidAHandOverDoesNotSpoilIt() throws Exception {
+    start(3);
+    for (int i = 0; i < 5; i++) {
+      Voter owner = owner();
+      Journal journal = owner.journal.current();
+      Voter next = voters.get((voters.indexOf(owner) + 1) % 3);
+      long term = owner.journal.endLease();
+      voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
+      readAgainAndAgain(journal);
+      await(owner.journal.handOver(next.journal.id()), "hand-over " + i);
+      await("the next owner", next::owns);
+    }
+  }
+
+  /** Without a lease, each read takes an entry. */
+  private void readAgainAndAgain(Journal journal) {
+    journal.confirmRead().onSuccess(confirmed -> watching.execute(() -> readAgainAndAgain(journal)));
   }
 }

@@ -29,6 +29,7 @@ class JournalDamageTest extends JournalOnDisk {
     return segments.get(segments.size() - 1);
   }
 
+  @LongTest
   @Test
   void aLogThatIsCutAtAnyByteStartsWithWhatIsWholeBeforeTheCut() throws IOException {
     DiskJournal journal = start(new MemoryReplica());

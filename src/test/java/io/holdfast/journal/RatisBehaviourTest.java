@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -28,7 +27,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -65,10 +63,8 @@ class RatisBehaviourTest {
     void start(long quietMs) throws IOException {
       VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
           .getFlushIndex()));
-      Parameters parameters = new VoterTransport("127.0.0.1", IDENTITY, guard,
-          other -> silent ? null : VoterAddresses.of(other)).parameters();
-      server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setStateMachineRegistry(any -> new State())
-          .setProperties(RatisSettings.voter(directory.resolve(id))).setParameters(parameters).build();
+      server = RatisSettings.voter(id, directory.resolve(id), new VoterTransport("127.0.0.1", IDENTITY, guard,
+          other -> silent ? null : VoterAddresses.of(other)), any -> new State());
       server.start();
       VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
           .getPort()));
@@ -123,6 +119,7 @@ class RatisBehaviourTest {
   void stop() throws Exception {
     watching.shutdownNow();
     for (Voter voter : voters) {
+      CacheEviction.stop(voter.server);
       voter.server.close();
     }
   }
@@ -256,5 +253,16 @@ class RatisBehaviourTest {
     assertThat(traveller.server.getServerRpc().getInetSocketAddress().getPort()).isNotEqualTo(before);
     RaftClientReply reply = await("an entry of three voters", write(leader()));
     await("the entry at the voter that is back", () -> traveller.applied >= reply.getLogIndex());
+  }
+
+  /** Fails if another version of Ratis keeps that thread elsewhere. */
+  @Test
+  void theThreadThatEvictsSegmentsEndsBeforeItsLog() throws Exception {
+    start(RatisSettings.LEAST_ELECTION_MS);
+    Voter voter = voters.get(0);
+    String name = CacheEviction.of(voter.division().getRaftLog()).toString();
+    assertThat(Thread.getAllStackTraces().keySet()).anyMatch(thread -> thread.getName().equals(name));
+    CacheEviction.stop(voter.server);
+    assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().equals(name));
   }
 }
