@@ -213,6 +213,12 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     return reign != null;
   }
 
+  /** Answers questions about sessions. A former owner does not know them any more, so it must not deny them. */
+  void answerAsOwner(String topic, NodeLink.Topic answer) {
+    link.answer(topic, (from, arguments) -> hasSessions() ? answer.answer(from, arguments)
+        : Future.failedFuture(NodeLink.ELSEWHERE));
+  }
+
   /** Whether this node has all sessions: it decides, or begins to and is told about them by the other nodes. */
   boolean hasSessions() {
     Reign latest = latestReign;
@@ -391,7 +397,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     }
     if (nowMs - refreshedMs > REFRESH_SESSIONS_MS && owner != null) {
       refreshedMs = nowMs;
-      sessions.refresh(owner);
+      sessions.ledger().refresh(owner);
     }
     if (reign != null && nowMs - relievedMs > RELIEF_MS && nodes.problem().isPresent()) {
       relievedMs = nowMs;
@@ -591,8 +597,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     }
 
     /**
-     * A host that has stopped stays a member while its JVM lives, and returns each call at once. That is no new wait,
-     * or the call would go back and forth for ever.
+     * A host that has stopped returns each call at once, also if its goodbye was lost. That is no new wait, or the call
+     * would go back and forth for ever.
      */
     private long untilMs() {
       return clock.nowMs() - sentMs < FAREWELL_MS ? waitedUntilMs : endOfWait();

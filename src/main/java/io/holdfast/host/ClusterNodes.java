@@ -39,10 +39,11 @@ import org.slf4j.LoggerFactory;
 final class ClusterNodes {
   private static final Logger log = LoggerFactory.getLogger(ClusterNodes.class);
   private static final String HELLO = "node.hello";
+  private static final String GOODBYE = "node.goodbye";
   private static final String VOTE = "node.vote";
   private static final String LEAVE = "node.leave";
   private static final String NEXT = "node.next";
-  /** How long an owner that hands over waits for the other voters to hear of the next one. */
+  /** How long a node waits for the others to hear that it leaves, or who the next owner is. */
   private static final long ANNOUNCEMENT_MS = 300;
   private static final long LOOK_EVERY_MS = 500;
   /** A node is asked again after so many looks: it may have got a vote, and the cluster may have lost its address. */
@@ -107,6 +108,7 @@ final class ClusterNodes {
   private final Map<String, Node> away = new ConcurrentHashMap<>(); // voters that have left, by their names
   private final Set<String> asked = new HashSet<>();
   private int looks;
+  private boolean closed;
   private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
   private long timer = -1;
   private Future<Void> lastChange = Future.succeededFuture();
@@ -144,7 +146,14 @@ final class ClusterNodes {
   }
 
   Future<Void> open(Vertx vertx) {
+    link.answer(GOODBYE, (from, arguments) -> {
+      link.run(() -> left(from)); // after this answer
+      return Future.succeededFuture(Value.none());
+    });
     link.answer(HELLO, (from, arguments) -> {
+      if (closed) {
+        return Future.failedFuture(new Unavailable("this node has left the cluster"));
+      }
       met(from, Node.of((DictValue) arguments.get(0)));
       return Future.succeededFuture(self().toValue());
     });
@@ -164,28 +173,33 @@ final class ClusterNodes {
     }).onSuccess(listening -> link.run(this::look)).mapEmpty();
   }
 
+  /** Tells the others, because this node stays a member for as long as its Vert.x lives. Callable from any thread. */
   Future<Void> close(Vertx vertx) {
     vertx.cancelTimer(timer);
-    return vertx.executeBlocking(() -> {
-      members.stop();
-      return null;
+    Promise<Void> quiet = Promise.promise();
+    link.run(() -> {
+      closed = true; // no hello may follow the goodbye
+      quiet.complete();
     });
+    return quiet.future().compose(now -> heard(others().stream().map(node -> link.ask(node, GOODBYE)).toList()))
+        .compose(heard -> vertx.executeBlocking(() -> {
+          members.stop();
+          return null;
+        }));
+  }
+
+  private static Future<Void> heard(List<Future<Value>> told) {
+    return Future.join(told).timeout(ANNOUNCEMENT_MS, TimeUnit.MILLISECONDS).<Void>mapEmpty().otherwiseEmpty();
   }
 
   // ---------------------------------------------------------------- who is there
 
   private void look() {
-    List<String> present = members.nodes();
-    for (String node : List.copyOf(nodes.keySet())) {
-      if (!present.contains(node)) {
-        Node gone = nodes.remove(node);
-        log.info("the host at {} has left the cluster", gone.address);
-        if (!gone.voter.isEmpty()) {
-          away.put(gone.voter, gone);
-        }
-        listener.left(node);
-      }
+    if (closed) {
+      return;
     }
+    List<String> present = members.nodes();
+    others().stream().filter(node -> !present.contains(node)).forEach(this::left);
     Optional<String> problem = problem();
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !problem.equals(told);
     told = problem;
@@ -200,6 +214,18 @@ final class ClusterNodes {
       }
     }
     considerVoters(present);
+  }
+
+  private void left(String node) {
+    Node gone = nodes.remove(node);
+    if (gone == null) {
+      return;
+    }
+    log.info("the host at {} has left the cluster", gone.address);
+    if (!gone.voter.isEmpty()) {
+      away.put(gone.voter, gone);
+    }
+    listener.left(node);
   }
 
   private Future<Node> hello(String node) {
@@ -358,9 +384,8 @@ final class ClusterNodes {
   Future<Void> announce(String next) {
     long term = group.endLease();
     group.allow(next, term);
-    List<Future<Value>> told = nodes.entrySet().stream().filter(each -> !each.getValue().voter.isEmpty())
-        .map(each -> link.ask(each.getKey(), NEXT, Value.of(next), Value.of(term))).toList();
-    return Future.join(told).timeout(ANNOUNCEMENT_MS, TimeUnit.MILLISECONDS).<Void>mapEmpty().otherwiseEmpty();
+    return heard(nodes.entrySet().stream().filter(each -> !each.getValue().voter.isEmpty())
+        .map(each -> link.ask(each.getKey(), NEXT, Value.of(next), Value.of(term))).toList());
   }
 
   /** Whether enough voters are in the cluster to elect an owner. */

@@ -1,11 +1,8 @@
 package io.holdfast.host;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.journal.JournalRecord.SessionOpened;
-import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
-import io.holdfast.object.SessionLedger;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -14,16 +11,12 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sessions across nodes. The owner of the cluster's objects keeps all sessions. The other nodes tell it what their
- * clients do with them, and ask it about sessions whose calls they run. Messages to one node arrive in order, so the
- * owner knows a session before its first call.
+ * Who is connected where. The owner of the cluster's objects has the sessions from the log, and the other nodes tell it
+ * which of them their clients open, resume, leave and end. Messages to one node arrive in order, so the owner knows a
+ * session before its first call.
  */
 final class ClusterSessions {
   /** After a new owner has begun, other nodes have this long to say which sessions still live. */
@@ -35,12 +28,6 @@ final class ClusterSessions {
   private static final String DETACHED = "session.detached";
   private static final String DISPLACED = "session.displaced";
   private static final String END = "session.end";
-  private static final String ENLIST = "session.enlist";
-  private static final String ENDED = "session.ended";
-  private static final String PRESENCE = "session.presence";
-  private static final String SETTLE = "session.settle";
-  private static final String SETTLE_HERE = "session.settle-here";
-  private static final long RETRY_MS = 1_000;
   /** A node that is paused does not answer. What it still sends for the old connection runs once, by its number. */
   private static final long LONGEST_GOODBYE_MS = 1_000;
   private static final int MOST_AT_ONCE = 10_000;
@@ -49,63 +36,34 @@ final class ClusterSessions {
   private final NodeLink link;
   private final SessionTable sessions;
   private final Clock clock;
-  private final Map<String, RemoteObjects> objects = new ConcurrentHashMap<>(); // by node
-  private final Map<String, Promise<Void>> adopting = new HashMap<>(); // used on the link's context
+  private final ClusterLedger ledger;
 
   ClusterSessions(ClusterDirectory directory, NodeLink link, SessionTable sessions, Clock clock) {
     this.directory = directory;
     this.link = link;
     this.sessions = sessions;
     this.clock = clock;
-    answerAsOwner(OPEN, this::opened);
-    answerAsOwner(FIND, (from, arguments) -> found(text(arguments.get(0))));
-    answerAsOwner(ATTACH, (from, arguments) -> attached(from, text(arguments.get(0)),
+    ledger = new ClusterLedger(directory, link, sessions, clock);
+    directory.answerAsOwner(OPEN, this::opened);
+    directory.answerAsOwner(FIND, (from, arguments) -> found(text(arguments.get(0))));
+    directory.answerAsOwner(ATTACH, (from, arguments) -> attached(from, text(arguments.get(0)),
         ClientInfo.of(arguments.size() > 1 ? arguments.get(1) : null)));
-    answerAsOwner(DETACHED, (from, arguments) -> detached(from, text(arguments.get(0)),
+    directory.answerAsOwner(DETACHED, (from, arguments) -> detached(from, text(arguments.get(0)),
         number(arguments.get(1)), arguments.get(2).equals(Value.of(true))));
-    answerAsOwner(END, (from, arguments) -> ended(text(arguments.get(0)), number(arguments.get(1))));
-    answerAsOwner(ENLIST, (from, arguments) -> enlisted(from, (ListValue) arguments.get(0)));
-    answerAsOwner(SETTLE, settling(sessions::settle));
-    link.answer(SETTLE_HERE, settling(ClusterSessions::settleHere));
+    directory.answerAsOwner(END, (from, arguments) -> ended(text(arguments.get(0)), number(arguments.get(1))));
     link.answer(DISPLACED, (from, arguments) -> displaced(text(arguments.get(0))));
-    link.answer(ENDED, (from, arguments) -> {
-      sessions.endAdopted(text(arguments.get(0)), number(arguments.get(1)));
-      return Future.succeededFuture(Value.none());
-    });
-    link.answer(PRESENCE, (from, arguments) -> {
-      isAway(text(arguments.get(0)), arguments.get(1).equals(Value.of(true)));
-      return Future.succeededFuture(Value.none());
-    });
     sessions.openToCluster(this);
   }
 
-  /** A former owner does not know the sessions any more, so it must not say that there is none. */
-  private void answerAsOwner(String topic, NodeLink.Topic answer) {
-    link.answer(topic, (from, arguments) -> directory.hasSessions() ? answer.answer(from, arguments)
-        : Future.failedFuture(NodeLink.ELSEWHERE));
+  ClusterLedger ledger() {
+    return ledger;
   }
 
-  private interface Settling {
-    Future<Boolean> settle(Session session, String operation, List<Value> calls);
-  }
-
-  private NodeLink.Topic settling(Settling how) {
-    return (from, arguments) -> {
-      Session session = sessions.find(text(arguments.get(0)));
-      return session == null ? Future.succeededFuture(Value.of(false))
-          : how.settle(session, text(arguments.get(1)), ((ListValue) arguments.get(2)).items()).map(Value::of);
-    };
-  }
-
-  private static Future<Boolean> settleHere(Session session, String operation, List<Value> calls) {
-    return session.settle(operation, calls, member -> !(member instanceof RemoteObjects));
-  }
-
-  private static String text(Value value) {
+  static String text(Value value) {
     return ((StringValue) value).value();
   }
 
-  private static long number(Value value) {
+  static long number(Value value) {
     return ((IntValue) value).value();
   }
 
@@ -157,49 +115,6 @@ final class ClusterSessions {
     }
   }
 
-  /** The objects of another node that hold something for sessions. */
-  private final class RemoteObjects implements SessionLedger.Member {
-    private final String node;
-
-    RemoteObjects(String node) {
-      this.node = node;
-    }
-
-    @Override
-    public void sessionEnded(String session, long floor) {
-      link.ask(node, ENDED, Value.of(session), Value.of(floor)).onFailure(lost -> {
-        if (objects.get(node) == this) { // it may have missed it
-          clock.after(RETRY_MS, () -> sessionEnded(session, floor));
-        }
-      });
-    }
-
-    /** Messages leave in the order in which the link's context writes them, so the last one says what is true. */
-    @Override
-    public void presenceChanged(String session) {
-      link.run(() -> link.ask(node, PRESENCE, Value.of(session), Value.of(sessions.isAway(session))).onFailure(lost -> {
-        if (objects.get(node) == this && sessions.find(session) != null) {
-          clock.after(RETRY_MS, () -> presenceChanged(session));
-        }
-      }));
-    }
-
-    @Override
-    public void answersRead(String session, long floor) {
-      // the calls of the session say so, too
-    }
-
-    @Override
-    public Future<Boolean> settle(String session, String operation, List<Value> calls) {
-      return objects.get(node) != this ? Future.succeededFuture(false)
-          : link.ask(node, SETTLE_HERE, Value.of(session), Value.of(operation), Value.list(calls)).map(Value::truth);
-    }
-  }
-
-  private SessionLedger.Member objectsOf(String node) {
-    return objects.computeIfAbsent(node, RemoteObjects::new);
-  }
-
   private static SessionOpened session(ListValue fields) {
     List<Value> values = fields.items();
     return new SessionOpened(text(values.get(0)), ((BytesValue) values.get(1)).value(),
@@ -226,7 +141,7 @@ final class ClusterSessions {
           arguments.get(1).equals(Value.of(true)), number,
           new Elsewhere(from, opened.session(), true)).onFailure(e -> {
             if (e instanceof Denied) { // else it was not kept, and its client may try again
-              objectsOf(from).sessionEnded(opened.session(), 0);
+              ledger.objectsOf(from).sessionEnded(opened.session(), 0);
             }
           }));
     }
@@ -266,20 +181,9 @@ final class ClusterSessions {
     return sessions.end(session).map(Value.none());
   }
 
-  /** Objects of that node hold something for the sessions. Answers which of them have ended, and which are away. */
-  private Future<Value> enlisted(String from, ListValue ids) {
-    if (directory.hasJustBegun()) { // the nodes of these sessions may not have introduced them yet
-      ids.items().stream().map(ClusterSessions::text)
-          .filter(id -> sessions.find(id) == null && !sessions.hasEnded(id)).forEach(sessions::expect);
-    }
-    List<Value> ended = ids.items().stream().filter(id -> !sessions.enlist(text(id), objectsOf(from))).toList();
-    List<Value> away = ids.items().stream().filter(id -> sessions.isAway(text(id))).toList();
-    return Future.succeededFuture(Value.list(List.of(Value.list(ended), Value.list(away))));
-  }
-
   /** The node has left the cluster: the leases of its clients begin to run. */
   void left(String node) {
-    objects.remove(node);
+    ledger.left(node);
     sessions.detachAll(node);
   }
 
@@ -317,41 +221,7 @@ final class ClusterSessions {
       link.ask(owner, OPEN, Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE)).stream()
           .map(ClusterSessions::fields).toList()), Value.of(asNew));
     }
-    refresh(owner);
-  }
-
-  /** Asks about the sessions that objects of this node know. */
-  void refresh(String owner) {
-    List<String> adopted = isWholeHere() ? List.of() : sessions.adopted();
-    if (!adopted.isEmpty()) {
-      link.ask(owner, ENLIST, values(adopted)).onSuccess(answer -> enlisted(adopted, answer));
-    }
-  }
-
-  /** Objects of this node hold something for the sessions. From now on the owner says what happens to them. */
-  void enlist(List<String> ids) {
-    directory.askOwner(ENLIST, values(ids)).onSuccess(answer -> enlisted(ids, answer));
-  }
-
-  private static Value values(List<String> ids) {
-    return Value.list(ids.stream().map(Value::of).toList());
-  }
-
-  private void enlisted(List<String> ids, Value answer) {
-    Set<Value> away = Set.copyOf(part(answer, 1));
-    part(answer, 0).forEach(ended -> sessions.endAdopted(text(ended), 0));
-    ids.forEach(id -> isAway(id, away.contains(Value.of(id))));
-  }
-
-  private static List<Value> part(Value answer, int index) {
-    return ((ListValue) ((ListValue) answer).items().get(index)).items();
-  }
-
-  private void isAway(String id, boolean now) {
-    Session session = sessions.find(id);
-    if (session != null && session.isAdopted()) {
-      session.isAway(now);
-    }
+    ledger.refresh(owner);
   }
 
   /** A client of this node has opened a session. @return completes when it is kept */
@@ -383,13 +253,6 @@ final class ClusterSessions {
     directory.askOwner(DETACHED, Value.of(id), Value.of(floor), Value.of(wasConnection));
   }
 
-  /** See {@link SessionTable#settle}. */
-  Future<Boolean> settle(Session session, String operation, List<Value> calls) {
-    Future<Boolean> here = settleHere(session, operation, calls);
-    return directory.askOwner(SETTLE, Value.of(session.id()), Value.of(operation), Value.list(calls))
-        .compose(elsewhere -> here.map(mine -> mine || elsewhere.truth()));
-  }
-
   Future<Void> end(String id, long floor) {
     return directory.askOwner(END, Value.of(id), Value.of(floor)).mapEmpty();
   }
@@ -404,44 +267,7 @@ final class ClusterSessions {
     return (before == null ? Future.<Void>succeededFuture() : before.displaced()).map(Value.none());
   }
 
-  private static Denied ended() {
+  static Denied ended() {
     return new Denied("the session of this call is unknown or has ended; open a new one");
-  }
-
-  /** Runs the call on an object of this node if its session lives; otherwise fails it. */
-  void admit(Call call, Runnable next) {
-    String session = call.caller().session();
-    link.run(() -> adopt(session).onSuccess(known -> next.run()).onFailure(e -> {
-      Future<Value> told = e instanceof Denied && isWholeHere() && call instanceof NodeCall remote
-          ? link.ask(remote.from(), ENDED, Value.of(session), Value.of(0)) : Future.succeededFuture();
-      told.onComplete(done -> call.fail(HoldfastException.ofCallNotMade(e))); // so its client is disconnected first
-    }));
-  }
-
-  private Future<Void> adopt(String id) {
-    if (sessions.find(id) != null) {
-      return Future.succeededFuture();
-    } else if (isWholeHere()) {
-      return Future.failedFuture(ended());
-    }
-    Promise<Void> running = adopting.get(id);
-    if (running != null) {
-      return running.future();
-    }
-    Promise<Void> adopted = Promise.promise();
-    adopting.put(id, adopted);
-    directory.askOwner(ENLIST, values(List.of(id))).onComplete(done -> {
-      adopting.remove(id);
-      if (done.failed()) {
-        adopted.fail(done.cause());
-      } else if (part(done.result(), 0).isEmpty()) {
-        sessions.adopt(id);
-        enlisted(List.of(id), done.result());
-        adopted.complete();
-      } else {
-        adopted.fail(ended());
-      }
-    });
-    return adopted.future();
   }
 }

@@ -217,7 +217,7 @@ public final class SessionTable implements SessionLedger {
    */
   public Future<Boolean> settle(Session session, String operation, List<Value> calls) {
     return isKeptHere() ? restored.compose(awake -> session.settle(operation, calls, member -> true))
-        : cluster.settle(session, operation, calls);
+        : cluster.ledger().settle(session, operation, calls);
   }
 
   /** Objects from the journal enlist one after the other. @param all completes when the last one has */
@@ -245,7 +245,7 @@ public final class SessionTable implements SessionLedger {
   void leave(Session session) {
     giveAway(session);
     if (sessions.get(session.id()) == session) {
-      cluster.enlist(List.of(session.id()));
+      cluster.ledger().enlist(List.of(session.id()));
     }
   }
 
@@ -497,7 +497,7 @@ public final class SessionTable implements SessionLedger {
       }
       next.run();
     } else {
-      others.admit(call, next);
+      others.ledger().admit(call, next);
     }
   }
 

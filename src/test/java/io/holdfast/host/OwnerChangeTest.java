@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Three voters, whose objects move from one to another, and a node without a vote. */
+@LongTest
 class OwnerChangeTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final List<Host> VOTERS = new ArrayList<>();
@@ -105,7 +106,6 @@ class OwnerChangeTest {
     assertThat(overview.nodes()).hasSize(4).allMatch(Overview.Node::ready);
   }
 
-  @LongTest
   @Test
   void nobodyNoticesAHandOver() {
     AtomicBoolean enough = new AtomicBoolean();
@@ -369,8 +369,8 @@ class OwnerChangeTest {
     until("calls run", () -> added.get() > 1_000);
     VOTERS.remove(leaving);
     await(leaving.stop(), "the stop");
-    await(leaving.vertx().close(), "the end of its member"); // until then, the others take it for a host that hangs
-    until("the others know it", () -> hosts().stream().allMatch(host -> host.clusterSize().get("members").equals(3)));
+    until("the others know it, though its Vert.x lives",
+        () -> hosts().stream().allMatch(host -> host.clusterSize().get("members").equals(3)));
     int now = added.get();
     until("calls run at the next owner", () -> added.get() > now + 1_000);
     enough.set(true);
