@@ -31,9 +31,11 @@
     <property name="hazelcast.max.no.heartbeat.seconds">10</property>
     <property name="hazelcast.connection.monitor.interval">100</property>
     <property name="hazelcast.connection.monitor.max.faults">3</property>
-    <!-- Look for other parts of a split cluster every 5 s, so that they merge soon after the network is repaired. -->
+    <!-- Look for other parts of a split cluster every second, so that they merge soon after the network is repaired. -->
     <property name="hazelcast.merge.first.run.delay.seconds">5</property>
-    <property name="hazelcast.merge.next.run.delay.seconds">5</property>
+    <property name="hazelcast.merge.next.run.delay.seconds">1</property>
+    <!-- TCP doubles its pauses while the network is cut. A new attempt notices sooner that it is back. -->
+    <property name="hazelcast.socket.connect.timeout.seconds">4</property>
   </properties>
 
   <network>

@@ -9,9 +9,20 @@
       <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{1} %msg%n</pattern>
     </encoder>
   </appender>
+  <appender name="one-line" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{1} %msg%nopex%n</pattern>
+    </encoder>
+  </appender>
   <logger name="io.holdfast" level="INFO"/>
-  <!-- Hazelcast's warnings repeat what the configuration says. -->
-  <logger name="com.hazelcast" level="ERROR"/>
+  <!-- Hazelcast's warnings repeat what the configuration says. Its errors are about members that are lost. -->
+  <logger name="com.hazelcast" level="ERROR" additivity="false">
+    <appender-ref ref="one-line"/>
+  </logger>
+  <logger name="io.vertx.spi.cluster" additivity="false">
+    <appender-ref ref="one-line"/>
+  </logger>
   <!-- The command itself reports a wrong configuration. -->
   <logger name="com.hazelcast.config" level="OFF"/>
   <logger name="com.hazelcast.internal.config" level="OFF"/>
@@ -20,6 +31,7 @@
   <logger name="io.vertx.core.impl.VertxImpl" level="OFF"/>
   <!-- Holdfast itself says in one line that another host has gone. -->
   <logger name="io.vertx.core.eventbus.impl.clustered.ClusteredEventBus" level="OFF"/>
+  <logger name="io.vertx.core.eventbus.impl.clustered.OutboundConnection" level="OFF"/>
   <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <!-- Holdfast itself reports problems of the journal, and says what to do. -->
   <logger name="org.apache.ratis" level="OFF"/>

@@ -6,9 +6,20 @@
       <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{1} %msg%n</pattern>
     </encoder>
   </appender>
+  <appender name="one-line" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{1} %msg%nopex%n</pattern>
+    </encoder>
+  </appender>
   <logger name="io.holdfast" level="INFO"/>
-  <!-- Hazelcast says at WARN what the configuration has decided already. -->
-  <logger name="com.hazelcast" level="ERROR"/>
+  <!-- Hazelcast says at WARN what the configuration has decided already. Its errors are about members that are lost. -->
+  <logger name="com.hazelcast" level="ERROR" additivity="false">
+    <appender-ref ref="one-line"/>
+  </logger>
+  <logger name="io.vertx.spi.cluster" additivity="false">
+    <appender-ref ref="one-line"/>
+  </logger>
   <!-- What is wrong with a configuration, the command says itself. -->
   <logger name="com.hazelcast.config" level="OFF"/>
   <logger name="com.hazelcast.internal.config" level="OFF"/>
@@ -17,6 +28,7 @@
   <logger name="io.vertx.core.impl.VertxImpl" level="OFF"/>
   <!-- Holdfast itself says in one line that another host has gone. -->
   <logger name="io.vertx.core.eventbus.impl.clustered.ClusteredEventBus" level="OFF"/>
+  <logger name="io.vertx.core.eventbus.impl.clustered.OutboundConnection" level="OFF"/>
   <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <!-- What goes wrong with the journal, Holdfast says itself, with what to do about it. -->
   <logger name="org.apache.ratis" level="OFF"/>

@@ -18,6 +18,8 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a Vert.x instance join a cluster. Hazelcast finds the nodes, and the event bus between them uses TLS with a key
@@ -30,6 +32,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Cluster {
   private static final int CONNECT_TIMEOUT_MS = 3_000;
+  private static final long PING_EVERY_MS = 1_000;
+  /**
+   * A connection of the event bus ends when Hazelcast takes its node for dead. TCP doubles its pauses while the network
+   * is cut, so the old connection would stay silent long after that node is back.
+   */
+  private static final long LONGEST_SILENCE_MS = 10_000;
   private static final int MOST_ATTEMPTS = 15;
   private static final long RETRY_MS = 1_000;
   /** What Hazelcast says when the other members refused it. */
@@ -61,7 +69,16 @@ public final class Cluster {
       return Future.failedFuture(e);
     }
     secure(vertxOptions, options);
-    return join(config, vertxOptions, MOST_ATTEMPTS).compose(Cluster::leaveIfRefused);
+    return join(config, vertxOptions, MOST_ATTEMPTS).map(vertx -> vertx.exceptionHandler(Cluster::unhandled))
+        .compose(Cluster::leaveIfRefused);
+  }
+
+  /** Vert.x 5.2 tells the sender that a message for a lost node was not written, and then throws by mistake. */
+  private static void unhandled(Throwable e) {
+    if (!"Promise already completed".equals(e.getMessage()) || Stream.of(e.getStackTrace()).noneMatch(frame ->
+        frame.getClassName().endsWith(".OutboundConnection") || frame.getMethodName().equals("operationComplete"))) {
+      LoggerFactory.getLogger(Cluster.class).error("Unhandled exception", e);
+    }
   }
 
   private static Future<Vertx> leaveIfRefused(Vertx vertx) {
@@ -86,7 +103,8 @@ public final class Cluster {
 
   private static void secure(VertxOptions vertxOptions, ClusterOptions options) {
     ClusterIdentity identity = options.getIdentity();
-    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS);
+    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS)
+        .setClusterPingInterval(PING_EVERY_MS).setClusterPingReplyInterval(LONGEST_SILENCE_MS);
     if (FormerHosts.isOne(options)) {
       return;
     }

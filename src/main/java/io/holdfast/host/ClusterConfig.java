@@ -58,7 +58,8 @@ final class ClusterConfig {
         .setProperty("hazelcast.connection.monitor.interval", "100")
         .setProperty("hazelcast.connection.monitor.max.faults", "3")
         .setProperty("hazelcast.merge.first.run.delay.seconds", "5")
-        .setProperty("hazelcast.merge.next.run.delay.seconds", "5");
+        .setProperty("hazelcast.merge.next.run.delay.seconds", "1")
+        .setProperty("hazelcast.socket.connect.timeout.seconds", "4");
     JoinConfig join = config.getNetworkConfig().getJoin();
     join.getAutoDetectionConfig().setEnabled(false);
     join.getMulticastConfig().setEnabled(false);
