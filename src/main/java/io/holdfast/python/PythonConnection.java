@@ -284,8 +284,13 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
       answer(answer.result());
       return;
     }
-    answer.onComplete(done -> run(() ->
-        answer(done.succeeded() ? done.result() : failed(done.cause(), ofMethod))));
+    answer.onComplete(done -> run(() -> {
+      if (done.cause() instanceof Denied && session != null && session.hasEnded()) {
+        close(); // a program connects again after EOFError, and not after PermissionError
+      } else {
+        answer(done.succeeded() ? done.result() : failed(done.cause(), ofMethod));
+      }
+    }));
   }
 
   /** On the event loop: at once when this is it. */
