@@ -13,7 +13,7 @@ at, key, name = sys.argv[1:]
 host, _, port = at.rpartition(":")
 BaseManager.register(name)
 over, checked = threading.Event(), threading.Event()
-numbers, acknowledged = itertools.count(), set()
+numbers, acknowledged, refusals = itertools.count(), set(), []
 
 
 def use_one_connection():
@@ -24,12 +24,18 @@ def use_one_connection():
         items = getattr(manager, name)()
         while not over.wait(0.02):
             number = next(numbers)
-            items.append(number)
+            try:
+                items.append(number)
+            except PermissionError:
+                refusals.append(number)
+                raise
             acknowledged.add(number)
         there = collections.Counter(items[:])
         twice, lost = [number for number, times in there.items() if times > 1], acknowledged - set(there)
         if twice or lost:
             print(f"{name} has {twice} twice, and lacks {sorted(lost)}")
+        if refusals:
+            print(f"{name} was refused with PermissionError at {refusals}, and not disconnected")
         print(f"{name}: {len(acknowledged)} items were acknowledged", file=sys.stderr)
         checked.set()
 

@@ -33,12 +33,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accidents that the random faults of {@code ClusterFaultsIT} bring about only by chance, one by one. */
 @LongTest
-@Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterAccidentsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);

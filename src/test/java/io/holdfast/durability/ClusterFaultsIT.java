@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
+import io.holdfast.durability.ThreeHosts.Fault;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -21,15 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three hosts are one to their clients, whatever happens to them and to the network between them.
  *
- * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn.
+ * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn;
+ * {@code holdfast.crash.faults}, such as {@code FULL,KILLED}, instead of all.
  */
 class ClusterFaultsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 180));
   private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
-  private static final long SECONDS_OF_A_RUN = 60;
+  private static final Set<Fault> FAULTS = Stream.of(System.getProperty("holdfast.crash.faults", "").split(","))
+      .filter(name -> !name.isEmpty()).map(Fault::valueOf).collect(Collectors.toSet());
+  private static final long SECONDS_OF_A_RUN = 180;
   private static final long SHORT_LEASE_MS = 1_500;
   private static final Kind THREE_HOSTS = (vertx, directory, arguments, random, log) ->
-      new ThreeHosts(directory, arguments, random, log, Set.of(), "").withStockClients();
+      new ThreeHosts(directory, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

@@ -3,7 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.PythonScript;
+import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +32,25 @@ import java.util.stream.Stream;
  */
 final class ThreeHosts implements Victim {
   private static final int VOTERS = 3;
-  private static final int HOSTS = VOTERS + 1;
+  static final int HOSTS = VOTERS + 1;
+  static final int WITHOUT_VOTE = VOTERS;
+  static final int BRIDGE = 7870;
+  static final int PYTHON = 7871;
   private static final long DEADLINE_S = 120;
-  private static final int BRIDGE = 7870;
-  private static final int PYTHON = 7871;
   private static final int CLUSTER = 7880;
   private static final int LONGEST_FAULT_MS = 4_000;
   private static final int LOST_PERCENT = 30;
+  private static final int LEAST_FROZEN_MS = 1_500;
+  private static final int VOTE_MS = 500;
+  /** There is no election if the third voter is away. */
+  private static final int MOST_LOOKS = 12;
+  /** The others take a host for dead after 10 s, and end the sessions of its stock clients. */
+  private static final int CUT_OFF_MS = 16_000;
+  /** Hosts that took each other for dead have met again after this. */
+  private static final long CALM_NS = TimeUnit.SECONDS.toNanos(15);
+  private static final Set<Fault> LEAVE_THE_NETWORK_ALONE = Set.of(Fault.KILLED, Fault.STOPPED, Fault.FULL);
+  private static final String BUSY_MACHINE = "has been blocked for";
+  private static final String VOTE_FILE = "journal/raft/686f6c64-6661-7374-0000-000000000000/current/raft-meta";
   private static final String OWNS = "this host owns the objects";
 
   /** What may happen to a host. */
@@ -48,10 +61,14 @@ final class ThreeHosts implements Victim {
     STOPPED,
     /** SIGSTOP. */
     PAUSED,
+    /** SIGSTOP of all hosts. The owner may go on before the others. */
+    FROZEN,
     /** Out of everybody's reach. */
     UNPLUGGED,
     /** Out of the other hosts' reach, while clients still use it. */
     ISOLATED,
+    /** The same, for so long that they take it for dead. */
+    CUT_OFF,
     /** Other hosts do not hear it. */
     MUTE,
     /** It does not hear other hosts. */
@@ -59,7 +76,9 @@ final class ThreeHosts implements Victim {
     /** Its network loses packets. */
     LOSSY,
     /** No byte is left on its disk. */
-    FULL
+    FULL,
+    /** Its disk is full while the owner is killed, and then it is killed, too. */
+    FULL_AT_ELECTION
   }
 
   private static final class Member {
@@ -80,8 +99,10 @@ final class ThreeHosts implements Victim {
   private final AtomicInteger next = new AtomicInteger();
   private volatile List<InetSocketAddress> running = List.of();
   private volatile CompletableFuture<Void> up = new CompletableFuture<>();
-  private final List<Process> stockClients = new ArrayList<>(); // of Python, one at each host
-  private boolean faulty;
+  private final List<Fault> possible = new ArrayList<>(List.of(Fault.values()));
+  private Onlookers onlookers; // null if there are none
+  private long disturbedNs = System.nanoTime() - CALM_NS; // the latest fault of the network, or pause
+  private Fault lasting; // null if there is none
 
   /**
    * @param arguments of {@code serve}, but for the addresses
@@ -100,10 +121,15 @@ final class ThreeHosts implements Victim {
     this.log = log;
     Files.writeString(directory.resolve("secret"), "the secret of the hosts in these tests\n");
     disks = SmallDisks.mount(IntStream.range(0, VOTERS).mapToObj(this::data).toList());
+    if (!faults.isEmpty()) {
+      possible.retainAll(faults);
+    }
     if (!disks.areThere()) {
+      possible.removeAll(Set.of(Fault.FULL, Fault.FULL_AT_ELECTION));
       log.accept("no disk can be mounted, so none is full; other faults happen");
     }
     if (!network.canLosePackets()) {
+      possible.remove(Fault.LOSSY);
       log.accept("nft is not installed, so no packets are lost at random; other faults happen");
     }
   }
@@ -113,7 +139,7 @@ final class ThreeHosts implements Victim {
   /** Lets the fault last for a while, ends it, and waits until most hosts are ready. The others go on to start. */
   @Override
   public void start() throws Exception {
-    if (faulty) {
+    if (lasting != null) {
       pause(random.nextInt(LONGEST_FAULT_MS));
     }
     heal();
@@ -144,9 +170,10 @@ final class ThreeHosts implements Victim {
   }
 
   private void heal() throws IOException {
-    if (faulty) {
+    if (lasting != null) {
       log.accept("the fault ends");
-      faulty = false;
+      disturbedNs = LEAVE_THE_NETWORK_ALONE.contains(lasting) ? disturbedNs : System.nanoTime();
+      lasting = null;
     }
     network.heal();
     disks.heal();
@@ -231,10 +258,15 @@ final class ThreeHosts implements Victim {
 
   @Override
   public void kill() throws Exception {
-    List<Fault> possible = Stream.of(Fault.values()).filter(each -> faults.isEmpty() || faults.contains(each))
-        .filter(each -> each != Fault.LOSSY || network.canLosePackets())
-        .filter(each -> each != Fault.FULL || disks.areThere()).toList();
     Fault fault = possible.get(random.nextInt(possible.size()));
+    boolean isWatched = onlookers != null && switch (fault) {
+      case FULL, CUT_OFF -> true;
+      case KILLED, STOPPED -> random.nextBoolean();
+      default -> false;
+    };
+    if (isWatched) {
+      awaitAll();
+    }
     List<Integer> hosts = new ArrayList<>(IntStream.range(0, HOSTS).boxed().toList());
     Collections.shuffle(hosts, random);
     int owner = owner();
@@ -242,20 +274,83 @@ final class ThreeHosts implements Victim {
       hosts.remove((Integer) owner);
       hosts.add(0, owner);
     }
-    int many = faults.isEmpty() ? random.nextInt(8) : HOSTS;
+    if (fault == Fault.FULL_AT_ELECTION) {
+      hosts.removeAll(List.of(owner, WITHOUT_VOTE));
+    }
+    int many = fault == Fault.FROZEN ? 0
+        : faults.isEmpty() && !isWatched && fault != Fault.FULL_AT_ELECTION ? random.nextInt(8) : HOSTS;
     List<Integer> struck = hosts.subList(0, many == 0 ? HOSTS : many == 1 ? 2 : 1);
-    log.accept(fault + " " + struck + ", the owner is " + owner);
-    faulty = true;
+    String what = fault + " " + struck + ", the owner is " + owner;
+    Optional<String> employee = isWatched && LEAVE_THE_NETWORK_ALONE.contains(fault) && !struck.contains(WITHOUT_VOTE)
+        && System.nanoTime() - disturbedNs > CALM_NS ? onlookers.hire() : Optional.empty();
+    log.accept(what);
+    lasting = fault;
     for (int host : struck) {
       strike(host, fault);
     }
     announce();
-    if (fault == Fault.STOPPED) {
-      for (int host : struck) {
-        members.get(host).process.ended();
-        members.get(host).process = null;
-        log.accept("host " + host + " has stopped");
+    goOn(fault, struck, owner);
+    if (isWatched) {
+      onlookers.requireService(hosts.get(1), employee, "during " + what);
+    }
+    if (isWatched && fault == Fault.CUT_OFF) {
+      heal();
+      onlookers.requireService(struck.get(0), Optional.empty(), "after " + what);
+    } else if (isWatched && fault == Fault.FULL && struck.get(0) != WITHOUT_VOTE && random.nextBoolean()) {
+      disks.heal();
+      int other = hosts.stream().skip(1).filter(host -> host != WITHOUT_VOTE).findFirst().orElseThrow();
+      log.accept("the disk has room again, and its copy is needed: KILLED [" + other + "]");
+      strike(other, Fault.KILLED);
+      announce();
+      onlookers.requireService(WITHOUT_VOTE, Optional.empty(), "with the copy of " + what);
+    }
+  }
+
+  /** The later steps of a fault. */
+  private void goOn(Fault fault, List<Integer> struck, int owner) throws Exception {
+    switch (fault) {
+      case STOPPED -> {
+        for (int host : struck) {
+          members.get(host).process.ended();
+          members.get(host).process = null;
+          log.accept("host " + host + " has stopped");
+        }
       }
+      case FROZEN -> {
+        pause(LEAST_FROZEN_MS + random.nextInt(LEAST_FROZEN_MS));
+        if (random.nextBoolean()) {
+          members.get(owner).process.signal("CONT");
+          log.accept("the owner goes on");
+        }
+      }
+      case CUT_OFF -> pause(CUT_OFF_MS);
+      case FULL_AT_ELECTION -> {
+        strike(owner, Fault.KILLED);
+        announce();
+        List<String> before = votes();
+        for (int looks = 0; looks < MOST_LOOKS && votes().equals(before); looks++) {
+          pause(VOTE_MS);
+        }
+        pause(VOTE_MS);
+        strike(struck.get(0), Fault.KILLED);
+        announce();
+      }
+      default -> { }
+    }
+  }
+
+  /** The term and the vote of each voter, as its disk has them. */
+  private List<String> votes() throws IOException {
+    List<String> votes = new ArrayList<>();
+    for (int host = 0; host < VOTERS; host++) {
+      votes.add(Files.readString(data(host).resolve(VOTE_FILE)));
+    }
+    return votes;
+  }
+
+  private void awaitAll() throws Exception {
+    for (Member member : members) {
+      member.ready.get(DEADLINE_S, TimeUnit.SECONDS);
     }
   }
 
@@ -275,13 +370,13 @@ final class ThreeHosts implements Victim {
         member.process = null;
       }
       case STOPPED -> member.process.terminate();
-      case PAUSED -> {
+      case PAUSED, FROZEN -> {
         member.process.signal("STOP");
         member.paused = true;
       }
       case UNPLUGGED -> network.unplug(host);
       case LOSSY -> network.lose(host, LOST_PERCENT);
-      case FULL -> disks.fill(data(host));
+      case FULL, FULL_AT_ELECTION -> disks.fill(data(host));
       default -> {
         for (int other = 0; other < HOSTS; other++) {
           if (other != host && fault != Fault.DEAF) {
@@ -297,27 +392,30 @@ final class ThreeHosts implements Victim {
 
   // ---------------------------------------------------------------- clients
 
-  /** Each host gets an unmodified Python client on its own machine. */
-  ThreeHosts withStockClients() throws IOException {
-    for (int i = 0; i < HOSTS && PythonScript.newest().isPresent(); i++) {
-      List<String> command = new ArrayList<>(network.on(i));
-      command.addAll(List.of(PythonScript.newest().get().program().toString(), "src/test/python/stock_appends.py",
-          network.address(i) + ":" + PYTHON, new String(RawClient.KEY, StandardCharsets.UTF_8), "appended" + i));
-      stockClients.add(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+  /**
+   * Adds clients of other kinds, and looks whether the cluster serves during a fault.
+   *
+   * @param kinds the faults that any host may meet; empty for all
+   */
+  ThreeHosts withOnlookers(Vertx vertx, Set<Fault> kinds) throws IOException {
+    if (!kinds.isEmpty()) {
+      possible.retainAll(kinds);
     }
+    onlookers = new Onlookers(vertx, network, directory, log);
     return this;
   }
 
   @Override
   public List<String> findings() throws Exception {
-    List<String> findings = new ArrayList<>();
-    for (Process client : stockClients) {
-      client.getOutputStream().close();
-      if (client.waitFor(DEADLINE_S, TimeUnit.SECONDS) && client.exitValue() == 0) {
-        client.inputReader().lines().forEach(findings::add);
-      } else {
-        findings.add("the Python client of host " + stockClients.indexOf(client) + " could not read its list");
-      }
+    if (onlookers == null) {
+      return List.of();
+    }
+    awaitAll();
+    List<String> findings = new ArrayList<>(onlookers.findings());
+    for (int host = 0; host < HOSTS; host++) {
+      Stream.of(Files.readString(log(host)).split("\n(?=\\d{4}-)")) // each event begins with the time
+          .filter(event -> event.contains("\n\tat ") && !event.contains(BUSY_MACHINE))
+          .map(("host " + host + " took more than one line to say: ")::concat).limit(1).forEach(findings::add);
     }
     return findings;
   }
@@ -371,7 +469,9 @@ final class ThreeHosts implements Victim {
   @Override
   public void close() {
     members.stream().filter(member -> member.process != null).forEach(member -> member.process.close());
-    stockClients.forEach(Process::destroyForcibly);
+    if (onlookers != null) {
+      onlookers.close();
+    }
     network.close();
     disks.close();
   }

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -72,9 +73,14 @@ public final class LocalCluster implements AutoCloseable {
 
   /** A host with a vote, as far as the owner gives it one. */
   public Host voter(HostOptions options) {
+    return voter(options, () -> Long.MAX_VALUE);
+  }
+
+  /** As above. @param room the free bytes of its disk */
+  Host voter(HostOptions options, LongSupplier room) {
     begun = true;
     Vertx vertx = vertx();
-    return await(Host.start(vertx, options.setJournal(journal(directory()))), "a host with a journal");
+    return await(Host.start(vertx, options.setJournal(journal(directory(), room))), "a host with a journal");
   }
 
   /** Has the owner end all sessions of such clients, as when it has lost sight of their node for too long. */
@@ -83,9 +89,9 @@ public final class LocalCluster implements AutoCloseable {
         .map(owner.sessions()::end).toList()), "the end of the sessions");
   }
 
-  private ClusterJournal journal(Path directory) {
-    return ClusterJournal.open(new JournalOptions(directory), DiskJournal.Surroundings.of(directory, Runnable::run,
-        progress -> { }), LOOPBACK, options(0, secret).getIdentity());
+  private ClusterJournal journal(Path directory, LongSupplier room) {
+    return ClusterJournal.open(new JournalOptions(directory), new DiskJournal.Surroundings(System::currentTimeMillis,
+        room, Runnable::run, progress -> { }), LOOPBACK, options(0, secret).getIdentity());
   }
 
   private Path directory() {
