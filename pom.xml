@@ -334,6 +334,10 @@
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${test.forks}</forkCount>
+          <systemPropertyVariables>
+            <!-- Hazelcast moves its 271 partitions whenever a node comes or goes -->
+            <hazelcast.partition.count>13</hazelcast.partition.count>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

@@ -4,14 +4,11 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies between packages point one way, as docs/architecture.md draws them. */
 class DependencyDirectionTest {
-  private final JavaClasses classes = new ClassFileImporter()
-      .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-      .importPackages("io.holdfast");
+  private final JavaClasses classes = new ClassFileImporter().importPath("target/classes");
 
   @Test
   void packagesDependOneWay() {

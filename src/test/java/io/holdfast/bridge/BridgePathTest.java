@@ -24,6 +24,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -507,6 +508,7 @@ class BridgePathTest extends BridgeHost {
     assertThat(calls.stream().map(Future::result)).isSorted().doesNotHaveDuplicates();
   }
 
+  @LongTest
   @Test
   void aHostThatDoesNotAnswerTheHandshakeIsGivenUp() {
     proxy.mute(true);

@@ -14,6 +14,7 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge that wants a certificate of every client. */
+@LongTest
 class ClientCertificateTest extends BridgeHost {
   private static final String ANAS_KEY = "the-key-of-ana-in-these-tests";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Grant;
 import io.holdfast.types.HoldEnd;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * A lock holder whose network goes silent, without closing, knows that it has lost the lock before another has it. One
  * that was paused meanwhile learns of it before anything else.
  */
+@LongTest
 class SilentNetworkTest extends BridgeHost {
   private static final long SHORT_MS = 2_000;
   private static final long LONG_MS = 60_000;

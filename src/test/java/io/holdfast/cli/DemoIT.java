@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,6 +29,7 @@ class DemoIT {
         .containsPattern("did job \\d+ instead").containsPattern("java-1 \\d+/s");
   }
 
+  @LongTest
   @Test
   void withoutPythonTheWorkersAreInJava() throws Exception {
     Ended ended = HoldfastProcess.start(directory, Map.of("PATH", directory.toString()), "demo").ended();
@@ -37,6 +39,7 @@ class DemoIT {
     assertThat(String.join("\n", ended.err())).contains("killed java-").doesNotContain("python-1");
   }
 
+  @LongTest
   @Test
   void aPythonThatCannotWorkIsDoneWithout() throws Exception {
     Path python = Files.writeString(directory.resolve("python3"), "#!/bin/sh\nexit 3\n");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A served host and its disk: full, read-only, in use, damaged. */
+@LongTest
 class DiskIT {
   private static final String KEY = "abracadabra";
   private static final String CHUNK = "x".repeat(200_000);
@@ -63,7 +64,6 @@ class DiskIT {
     return objects.object(SharedDict.class, "d", DictValue.of(), String.class, String.class);
   }
 
-  @LongTest
   @Test
   void onAFullDiskWritesAreRefusedReadsGoOnAndWithRoomSoDoWrites() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES)) {
@@ -185,7 +185,6 @@ class DiskIT {
     }
   }
 
-  @LongTest
   @Test
   void aSecondHostOnOneDirectoryIsToldWhoHasIt() throws Exception {
     Path data = directory.resolve("data");

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class JournalCommandTest {
   @TempDir
   Path directory;
@@ -88,7 +89,6 @@ class JournalCommandTest {
     }
   }
 
-  @LongTest
   @Test
   void aFlippedBitIsFoundNamedAndGoneBackBehind() throws Exception {
     count();
@@ -140,7 +140,6 @@ class JournalCommandTest {
     assertThat(after.put("cluster", "2290bbq1dutli")).isEqualTo(before);
   }
 
-  @LongTest
   @Test
   void whereALogCannotBeCutIsSaid() throws Exception {
     count();

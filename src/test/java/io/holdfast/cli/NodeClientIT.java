@@ -56,6 +56,7 @@ class NodeClientIT {
     return HoldfastProcess.startCommand(directory, Map.of(), command).ended();
   }
 
+  @LongTest
   @Test
   void itsOwnTests() throws Exception {
     List<String> arguments = new ArrayList<>(List.of("--test"));

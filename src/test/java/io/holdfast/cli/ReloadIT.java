@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGHUP and {@code holdfast reload} have a host read its settings again. */
+@LongTest
 @DisabledOnOs(OS.WINDOWS)
 class ReloadIT {
   @TempDir

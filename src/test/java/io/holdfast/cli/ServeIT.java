@@ -101,6 +101,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void theFirstStartMakesAKeyForItsOwnerOnlyAndTheNextOneUsesIt() throws Exception {
     String first;
@@ -271,6 +272,7 @@ class ServeIT {
     throw new AssertionError("the call should have failed");
   }
 
+  @LongTest
   @Test
   void declaredObjectsAreThereWithTheirOptions() throws Exception {
     Files.writeString(directory.resolve("holdfast.json"),
@@ -505,6 +507,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void withACertificateTheBridgeSpeaksTls() throws Exception {
     new Certificates(directory).own("host");

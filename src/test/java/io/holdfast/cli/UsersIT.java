@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host with a file of users, its commands and its clients, as they are used. */
+@LongTest
 class UsersIT {
   @TempDir
   Path directory;

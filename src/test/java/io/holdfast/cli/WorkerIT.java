@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command that runs workers, as an operator uses it. */
+@LongTest
 class WorkerIT {
   private static final long DEADLINE_S = 60;
 

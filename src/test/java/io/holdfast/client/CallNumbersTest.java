@@ -74,8 +74,8 @@ class CallNumbersTest {
         List<Long> said = caller.open() == null ? List.of() : LongStream.of(caller.open()).boxed().toList();
         assertThat(said).as("what is open below the floor %d at step %d, seed %d", caller.floor(), step, seed)
             .isEqualTo(List.copyOf(unanswered.headSet(caller.floor())));
-        assertThat(unanswered).as("the floor is a number without an answer, step %d, seed %d", step, seed)
-            .contains(caller.floor());
+        assertThat(unanswered.contains(caller.floor()))
+            .as("the floor is a number without an answer, step %d, seed %d", step, seed).isTrue();
         int behind = (int) (caller.callId() - caller.floor()) + 1 - unanswered.tailSet(caller.floor()).size();
         assertThat(behind <= CallNumbers.MOST_BEHIND || said.size() == CallNumbers.MOST_OPEN)
             .as("%d answers are kept above the floor at step %d, seed %d", behind, step, seed).isTrue();

@@ -99,9 +99,9 @@ class StoppingHostTest {
   @Test
   void toOtherNodesOfItsCluster() {
     try (LocalCluster cluster = new LocalCluster()) {
+      Host owner = cluster.host(new HostOptions());
       Host host = cluster.host(new HostOptions());
-      Host other = cluster.host(new HostOptions());
-      errorsAreTrue(host, await(SharedObjects.connect(other.vertx()), "a client"), host::stop);
+      errorsAreTrue(host, await(SharedObjects.connect(owner.vertx()), "a client"), host::stop);
     }
   }
 

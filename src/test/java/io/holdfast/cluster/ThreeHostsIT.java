@@ -34,6 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts of one cluster, each a process, that are killed, paused and stopped while clients use them. */
+@LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ThreeHostsIT {
   /** An election takes 1 to 2 s. This allows for machines that are busy with other tests. */
@@ -111,7 +112,6 @@ class ThreeHostsIT {
     kill(cluster.owner(), "owner");
   }
 
-  @LongTest
   @Test
   void clientsDoNotNoticeThatAnotherHostWasKilled() throws Exception {
     kill(cluster.others().get(0), "other");
@@ -145,7 +145,6 @@ class ThreeHostsIT {
   }
 
   /** The kernel keeps the reads that are sent during the pause. So they are the first thing that the host sees. */
-  @LongTest
   @Test
   void anOwnerThatWasPausedNeverAnswersFromItsOldState() throws Exception {
     HostProcess paused = cluster.owner();
@@ -180,7 +179,6 @@ class ThreeHostsIT {
   }
 
   /** Its connection stays open, so the client notices only that nothing comes any more. */
-  @LongTest
   @Test
   void aClientOfAHostThatIsPausedGoesOnAtTheNext() throws Exception {
     HostProcess paused = cluster.others().get(0);
@@ -201,7 +199,6 @@ class ThreeHostsIT {
 
   // ---------------------------------------------------------------- stopped and started again
 
-  @LongTest
   @Test
   void noCallFailsWhileOneHostAfterTheOtherIsRestarted() throws Exception {
     HostProcess owner = cluster.owner();
@@ -233,7 +230,6 @@ class ThreeHostsIT {
     }
   }
 
-  @LongTest
   @Test
   void everythingAcknowledgedIsThereAfterAllHostsWereKilled() throws Exception {
     HostProcess[] hosts = cluster.hosts().toArray(HostProcess[]::new);
@@ -254,7 +250,6 @@ class ThreeHostsIT {
     }
   }
 
-  @LongTest
   @Test
   void callsAtAHostThatIsLeftAloneWaitForOthersAndLoseNothing() throws Exception {
     HostProcess left = cluster.owner();
@@ -285,7 +280,6 @@ class ThreeHostsIT {
 
   // ---------------------------------------------------------------- what clients wait for
 
-  @LongTest
   @Test
   void whatSessionsHoldAndWaitForGoesOnAtTheNextOwner() throws Exception {
     HostProcess owner = cluster.owner();
@@ -323,7 +317,6 @@ class ThreeHostsIT {
     Calls.await(moves.close(), "the end of a client");
   }
 
-  @LongTest
   @Test
   void theLockOfAClientIsFreeWhenItEndsWhicheverHostItUses() throws Exception {
     SharedObjects next = cluster.connect(vertx, cluster.owner());
@@ -343,7 +336,6 @@ class ThreeHostsIT {
 
   // ---------------------------------------------------------------- who belongs to the cluster
 
-  @LongTest
   @Test
   void aFourthHostReachesEveryObjectWithoutAVote() throws Exception {
     Place fourth = cluster.add(1).get(0);
@@ -361,7 +353,6 @@ class ThreeHostsIT {
     }
   }
 
-  @LongTest
   @Test
   void hostsThatDoNotBelongTogetherSayWhatIsDifferent() throws Exception {
     Path other = Files.writeString(directory.resolve("other"), "something else that is long enough");

@@ -3,6 +3,7 @@ package io.holdfast.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.value.DictValue;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Against {@code multiprocessing.connection} of every Python on this machine, with all its digests. */
+@LongTest
 class PythonConnectionIT {
   private static final Path SCRIPT = Path.of("src", "test", "python", "connection_peer.py");
   private static final String KEY = "golden key";

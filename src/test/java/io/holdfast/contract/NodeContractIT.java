@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class NodeContractIT extends ContractHost {
     assertHolds(bridgePort(), "all", 0);
   }
 
+  @LongTest
   @Test
   void everyCaseHoldsWhenConnectionsBreakAndRequestsAreRepeated() throws Exception {
     LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), System.nanoTime()).open());

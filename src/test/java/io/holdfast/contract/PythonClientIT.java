@@ -38,6 +38,7 @@ class PythonClientIT extends ContractHost {
         "HOLDFAST_TEST_KEY", KEY, "HOLDFAST_COMMAND", command());
   }
 
+  @LongTest
   @Test
   void allTestsPassWithTheNewestPython() throws IOException {
     LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), System.nanoTime()).open());
@@ -64,7 +65,6 @@ class PythonClientIT extends ContractHost {
   }
 
   /** Without the tests that say the same on each version. */
-  @LongTest
   @Test
   void theOldestPythonUsesObjectsInTheSameWay() throws IOException {
     List<PythonScript.Interpreter> pythons = pythons();

@@ -9,6 +9,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hosts that find each other, but do not belong together. */
+@LongTest
 class ClusterMembersTest {
   private static final List<Vertx> STARTED = new ArrayList<>();
   private static String seed;

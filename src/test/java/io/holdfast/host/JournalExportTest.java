@@ -59,6 +59,7 @@ class JournalExportTest {
         .run(data(name).resolve("journal"));
   }
 
+  @LongTest
   @Test
   void anExportIsReadAsPeopleSaveIt() throws Exception {
     try (KeptHost host = KeptHost.start(data("a"))) {

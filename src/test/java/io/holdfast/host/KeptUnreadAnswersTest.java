@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectRuntime;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Client and host die together: what the client has not received returns, and what it has confirmed does not. */
+@LongTest
 class KeptUnreadAnswersTest {
   @TempDir
   private Path directory;

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectRuntime;
@@ -145,6 +146,7 @@ class TogetherTest {
     return results;
   }
 
+  @LongTest
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whatTheCallerHasNotReceivedReturns(boolean afterARestart) {

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class TracingIT {
   private static final String KEY = "the key of traced clients";
   private static final String TRACE = "0123456789abcdef0123456789abcdef";
@@ -99,7 +100,6 @@ class TracingIT {
     return jobs.lease(60_000, Wait.none()).compose(job -> jobs.traceOf(job.id())).await();
   }
 
-  @LongTest
   @Test
   void fromAWebHandlerThroughAQueueToAPythonWorkerIsOneTrace(@TempDir Path packages) throws Exception {
     assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The entrance for other machines: with TLS, behind a proxy, and in the web server of an application. */
+@LongTest
 class BeyondLoopbackTest extends HttpHost {
   @TempDir static Path directory;
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,8 @@ public final class HostJvm {
   private static final String JAR = System.getProperty("holdfast.jar", ""); // empty while unit tests run
   public static final String CLASS_PATH = JAR.isEmpty() ? System.getProperty("java.class.path")
       : JAR + File.pathSeparator + Path.of(JAR).resolveSibling("test-classes");
-  private static final List<String> OPTIONS = options();
+  private static final Path ARCHIVE = Path.of(JAR).resolveSibling("class-archive");
+  private static boolean hasTried; // to make it
 
   private HostJvm() {
   }
@@ -48,7 +50,7 @@ public final class HostJvm {
   /** The command {@code java} for any program that uses Holdfast, up to the program's class or source file. */
   public static List<String> java(String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));
-    command.addAll(OPTIONS);
+    command.addAll(options());
     command.addAll(List.of(options));
     command.addAll(List.of("-cp", CLASS_PATH));
     return command;
@@ -59,31 +61,43 @@ public final class HostJvm {
     if (!Boolean.getBoolean(AS_SERVED)) {
       options.addAll(List.of(SHORT_LIVED.split(" ")));
     }
-    if (!JAR.isEmpty()) {
-      Path archive = Path.of(JAR).resolveSibling("class-archive");
-      try (FileChannel one = FileChannel.open(Path.of(archive + ".lock"), StandardOpenOption.CREATE,
-          StandardOpenOption.WRITE)) {
-        one.lock(); // tests run in several JVMs
-        if (!Files.exists(archive)
-            || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(Path.of(JAR))) < 0) {
-          make(archive);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+    if (!JAR.isEmpty() && !TestExtent.isQuick() && hasArchive()) { // it pays after a dozen starts
+      options.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     }
-    return List.copyOf(options);
+    return options;
+  }
+
+  /** Tests run in several JVMs. The first one makes the archive, and the others do without it meanwhile. */
+  private static synchronized boolean hasArchive() {
+    try (FileChannel one = FileChannel.open(Path.of(ARCHIVE + ".lock"), StandardOpenOption.CREATE,
+        StandardOpenOption.WRITE)) {
+      if (!isFresh() && !hasTried && one.tryLock() != null && !isFresh()) {
+        hasTried = true;
+        make(ARCHIVE);
+      }
+      return isFresh();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isFresh() throws IOException {
+    return Files.exists(ARCHIVE)
+        && Files.getLastModifiedTime(ARCHIVE).compareTo(Files.getLastModifiedTime(Path.of(JAR))) >= 0;
   }
 
   private static void make(Path archive) throws IOException {
+    Path made = Path.of(archive + ".new");
     Path data = Files.createTempDirectory("rehearsal");
     Files.writeString(data.resolve("secret"), "the secret of a rehearsal");
     run("-Xshare:off", "-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=" + archive + ".classes", "-cp", JAR,
         "io.holdfast.cli.Rehearsal", data.toString(), "--cluster", ClusterOfHosts.freeAddress(), "--expect", "1",
         "--cluster-secret-file", "secret");
-    run("-Xshare:dump", "-XX:SharedClassListFile=" + archive + ".classes", "-XX:SharedArchiveFile=" + archive, "-cp",
+    run("-Xshare:dump", "-XX:SharedClassListFile=" + archive + ".classes", "-XX:SharedArchiveFile=" + made, "-cp",
         JAR);
+    if (Files.exists(made)) {
+      Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE); // half an archive would crash a JVM
+    }
   }
 
   private static void run(String... arguments) throws IOException {

@@ -24,6 +24,10 @@ public final class TestExtent {
     return extent;
   }
 
+  public static boolean isQuick() {
+    return EXTENT.equals("quick");
+  }
+
   public static boolean isFull() {
     return EXTENT.equals("full");
   }
@@ -35,7 +39,7 @@ public final class TestExtent {
 
   /** The value for a quick, a long or a full run. */
   public static int of(int quick, int usual, int full) {
-    return EXTENT.equals("quick") ? quick : of(usual, full);
+    return isQuick() ? quick : of(usual, full);
   }
 
   /** The newest; in a long run also the oldest, in a full run all. @param versions the oldest first */

@@ -67,6 +67,7 @@ class PickleBombsTest {
 
   // ---------------------------------------------------------------- depth
 
+  @LongTest
   @Test
   void aMillionLevelsTakeNoStack() throws Exception {
     Object[][] levels = {
@@ -149,6 +150,7 @@ class PickleBombsTest {
 
   // ---------------------------------------------------------------- sharing
 
+  @LongTest
   @Test
   void whatIsSharedIsCountedAsOftenAsItIsReached() {
     // x = (); x = (x, x) sixty times

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More than seventy varied objects of every Python here, through values and back: Python finds them equal. */
+@LongTest
 class RoundTripTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "pickles.py");
   private static final Pattern TOTAL = Pattern.compile("\\d+ of (\\d+) came back equal");
@@ -47,7 +48,6 @@ class RoundTripTest {
 
   /** Arrays of every kind, their dtypes, scalars and generators; with one Python. */
   @Test
-  @LongTest
   void everyObjectOfNumpyComesBackEqual() throws Exception {
     PythonPackage numpy = PythonPackage.install("numpy");
     Map<String, String> packages = Map.of("PICKLES_PACKAGES", numpy.folder().toString());

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.pickle.Assembly;
 import io.holdfast.python.StockClient.Answer;
@@ -195,6 +196,7 @@ class HostileMessagesTest {
         .add(argument.bytes()).add("t}t.").bytes();
   }
 
+  @LongTest
   @Test
   void bombsAreAnsweredSoonAndLeaveNothing() throws Exception {
     Assembly shared = new Assembly().add("]K\1a", 0x94);

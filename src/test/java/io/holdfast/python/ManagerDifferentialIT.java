@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random operations of stock proxies on a served host and on CPython's own server have the same outcomes. */
+@LongTest
 class ManagerDifferentialIT {
   private static final String SCRIPT = Path.of("src/test/python/manager_differential.py").toAbsolutePath().toString();
   /** The same every time, so that a red build is somebody's doing; other seeds by hand. */
@@ -40,7 +41,6 @@ class ManagerDifferentialIT {
   }
 
   @Test
-  @LongTest
   void cpythonsServerEqualsItselfAndPlantedDifferencesAreFound() throws Exception {
     List<Python> pythons = Pythons.all();
     try (StockProgram script = StockProgram.start(directory, List.of(pythons.get(pythons.size() - 1).executable(),

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Varied objects of every Python go through lists, dicts, queues and more of a served host and come back equal. */
+@LongTest
 class RoundTripIT {
   private static final String SCRIPT = Path.of("src/test/python/round_trip.py").toAbsolutePath().toString();
   private static final Pattern EQUAL = Pattern.compile("(\\d+) of \\1 objects equal, nested proxies right");
@@ -51,7 +52,6 @@ class RoundTripIT {
   }
 
   @Test
-  @LongTest
   void everyObjectOfNumpyComesBackEqual() throws Exception {
     PythonPackage numpy = PythonPackage.install("numpy");
     assertEqual(numpy.python().program().toString(), Map.of("PICKLES_PACKAGES", numpy.folder().toString()),

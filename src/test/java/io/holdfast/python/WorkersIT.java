@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Python clients use classes and functions that attached workers have. */
+@LongTest
 class WorkersIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();
@@ -51,7 +52,6 @@ class WorkersIT {
   }
 
   /** The worker's process checks its own memory: see use_hosted.py. */
-  @LongTest
   @Test
   void hostAndWorkerKeepNothingOfWhatIsDropped() throws Exception {
     int objects = TestExtent.of(1_000, 4_000);
