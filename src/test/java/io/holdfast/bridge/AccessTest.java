@@ -9,6 +9,7 @@ import io.holdfast.access.UserEntry;
 import io.holdfast.access.UserKey;
 import io.holdfast.access.UsersFile;
 import io.holdfast.client.TestWorker;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.json.JsonArray;
@@ -92,6 +93,7 @@ class AccessTest extends BridgeUsers {
     unknown.expectClosed();
   }
 
+  @LongTest
   @Test
   void theSharedKeyIsNoUsersKeyAndAUsersKeyIsNotTheSharedKey() {
     assertThat(login(stranger(), "ana", new String(RawClient.KEY), new JsonObject()).getString("message"))

@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Operation;
 import io.holdfast.value.DictValue;
@@ -331,6 +332,7 @@ class JavaWorkersTest extends BridgeHost {
     }
   }
 
+  @LongTest
   @Test
   void everyResultArrivesAlthoughAWorkerIsLostAgainAndAgain() {
     CuttingProxy network = await(new CuttingProxy(vertx(), bridge().port()).open());

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.json.JsonObject;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -190,6 +191,7 @@ class CommandsIT {
     assertThat(run(Map.of(), "ls", "ls/", "--limit", "2", "--json").out()).hasSize(2);
   }
 
+  @LongTest
   @Test
   void aLongListingComesInPages() throws Exception {
     List<String> declared = new ArrayList<>(List.of("serve", "--bridge", "127.0.0.1:0", "--data", "many"));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples do what their READMEs say. */
+@LongTest
 class ExamplesIT {
   private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 
@@ -58,7 +59,6 @@ class ExamplesIT {
     assertShown("java-employee/README.md", "EmployeeExample.java", "bob earns 1100.0");
   }
 
-  @LongTest
   @Test
   void aDurableEmployeeOutlivesItsProcess() throws Exception {
     for (String said : List.of("bob earns 1100.0", "bob earns 1210.0")) {
@@ -68,7 +68,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void aDurableEmployeeOutlivesAServedNode() throws Exception {
     SourceCode.compile(directory.resolve("classes"), "DurableEmployeeExample",
@@ -84,7 +83,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void aTypeOfOnesOwnWaitsForWarmth() throws Exception {
     Ended ended = java("java-own-verticle/ThermostatExample.java");
@@ -92,7 +90,6 @@ class ExamplesIT {
     assertShown("java-own-verticle/README.md", "ThermostatExample.java", "warm at 21.5");
   }
 
-  @LongTest
   @Test
   void aProgramInAClusterSharesItsOwnObject() throws Exception {
     Files.writeString(directory.resolve("secret"), "a-secret-that-only-hosts-have\n");
@@ -110,7 +107,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void theirClassesAreDeployedOnAServedNode() throws Exception {
     Path classes = directory.resolve("classes");
@@ -131,7 +127,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void aPageOfPythonIsAClient() throws Exception {
     assumePython();
@@ -143,7 +138,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void aPythonProgramSendsOrdersToJava() throws Exception {
     assumePython();
@@ -155,7 +149,6 @@ class ExamplesIT {
     }
   }
 
-  @LongTest
   @Test
   void theWorkerInPythonWorksByHand() throws Exception {
     assumePython();

@@ -178,6 +178,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void anEntranceThatIsOffIsNull() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "off", "--python", "off", "--http", "off", "--in-memory")) {
@@ -198,6 +199,7 @@ class ServeIT {
     }
   }
 
+  @LongTest
   @Test
   void aStopFailsWhatWaitsAndEndsWithZero() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queue")) {

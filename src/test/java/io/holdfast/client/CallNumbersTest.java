@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ class CallNumbersTest {
     assertThat(next().open()).hasSize(CallNumbers.MOST_OPEN - 1).doesNotContain(7);
   }
 
+  @LongTest
   @Test
   void whatACallerSaysIsRightUnderAnyOrderOfAnswers() {
     long seed = System.nanoTime();

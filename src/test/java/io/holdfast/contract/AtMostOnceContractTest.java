@@ -2,6 +2,7 @@ package io.holdfast.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * message of a failure names the one of its run. When what is said meets what is lost is left to the threads, so
  * a seed makes a failure likely again, not certain.
  */
+@LongTest
 class AtMostOnceContractTest extends ContractHost {
   private static final Logger log = LoggerFactory.getLogger(AtMostOnceContractTest.class);
   private static final long SECONDS = Long.getLong("holdfast.lossy.seconds", TestExtent.of(1, 5, 5));

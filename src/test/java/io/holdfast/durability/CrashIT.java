@@ -24,8 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn;
  * {@code holdfast.crash.serve}, further arguments of {@code serve}, separated by blanks.
  */
+@LongTest
 class CrashIT {
-  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(5, 12, 60));
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(12, 60));
   private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
   private static final List<String> SERVE = Arrays.stream(System.getProperty("holdfast.crash.serve", "").split(" "))
       .filter(argument -> !argument.isBlank()).toList();
@@ -49,7 +50,6 @@ class CrashIT {
         String.join("\n\n", report.findings())).isEmpty();
   }
 
-  @LongTest
   @Test
   void whatIsAcknowledgedIsKeptThroughKillsAtAnyMoment() throws Exception {
     killAgainAndAgain(SECONDS / 2, SERVE);
@@ -83,7 +83,6 @@ class CrashIT {
     assertThat(kills).as("kills in %d s", seconds).isGreaterThanOrEqualTo((int) seconds / 20);
   }
 
-  @LongTest
   @Test
   void aHostThatIsLeftAloneIsRight() throws Exception {
     Plan plan = plan(TestExtent.of(3_000, 5_000), 0, KILLED, true);
@@ -93,7 +92,6 @@ class CrashIT {
   }
 
   @Test
-  @LongTest
   void aHostThatIsOutOfReachNowAndThenIsRight() throws Exception {
     Plan plan = plan(60_000, 12, CUT_OFF, true);
     Report report = CrashRun.run(plan);
@@ -102,7 +100,6 @@ class CrashIT {
   }
 
   @Test
-  @LongTest
   void aHostThatForgetsIsFoundOut() throws Exception {
     Report report = CrashRun.run(plan(30_000, 1, KILLED, false));
     assertThat(report.kills()).isEqualTo(1);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is exported and imported is an equal host; what is no export is refused as a whole. */
+@LongTest
 class JournalExportTest {
   @TempDir
   Path directory;
@@ -59,7 +60,6 @@ class JournalExportTest {
         .run(data(name).resolve("journal"));
   }
 
-  @LongTest
   @Test
   void anExportIsReadAsPeopleSaveIt() throws Exception {
     try (KeptHost host = KeptHost.start(data("a"))) {
@@ -128,7 +128,6 @@ class JournalExportTest {
     return contents;
   }
 
-  @LongTest
   @Test
   void withoutSessionsWhatTheyHeldIsGivenBack() throws Exception {
     Session session;
@@ -172,7 +171,6 @@ class JournalExportTest {
   }
 
   @Test
-  @LongTest
   void aLineThatIsNotAsItHasToBeIsNamed() throws Exception {
     String counter = fact();
     importInto(data("good"), HEADER + SESSION + "{\"drop\":\"n/1\",\"call\":4}\n" + OBJECT + PROGRESS + ANSWER + counter
@@ -237,7 +235,6 @@ class JournalExportTest {
         + "\n";
   }
 
-  @LongTest
   @Test
   void factsOfAnUnknownTypeAreTakenAsTheyAre() throws Exception {
     String export = HEADER + "{\"type\":\"mine\",\"facts\":{\"grown\":{\"by\":\"integer\"}}}\n"
@@ -252,7 +249,6 @@ class JournalExportTest {
     assertThat(export(data("b"), true)).isEqualTo(again);
   }
 
-  @LongTest
   @Test
   void aJournalThatIsThereIsLeftAsItIs() throws Exception {
     String export = HEADER + end(0, 0, 0, 0, 0);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects of plain classes over restarts of their host, with a journal on the disk. */
+@LongTest
 class KeptPlainClassTest {
 
   /** The class as it was first written. */
@@ -244,7 +245,6 @@ class KeptPlainClassTest {
     host = null;
   }
 
-  @LongTest
   @Test
   void anObjectIsWhatItWasHoweverOftenItsHostStarts() throws Exception {
     makeBobAndStop();
@@ -295,7 +295,6 @@ class KeptPlainClassTest {
         .hasMessageContaining("its state has version 1, and 2 was stored").hasMessageContaining("or a later version");
   }
 
-  @LongTest
   @Test
   void aClassThatNoLongerSaysItsStateLeavesWhatWasKeptAsItIs() throws Exception {
     makeBobAndStop();

@@ -8,6 +8,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.object.ObjectType;
@@ -124,6 +125,7 @@ class HealthTest {
     assertThat(probe.get("/health/live").status()).isEqualTo(200);
   }
 
+  @LongTest
   @Test
   void aHostWithAFullDiskIsNotReady() {
     Host host = await(startHost());

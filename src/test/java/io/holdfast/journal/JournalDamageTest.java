@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a journal makes of files that are not as it left them. */
+@LongTest
 class JournalDamageTest extends JournalOnDisk {
   private Path lastSegment() throws IOException {
     List<Path> segments = files("log_inprogress_.*");
     return segments.get(segments.size() - 1);
   }
 
-  @LongTest
   @Test
   void aLogThatIsCutAtAnyByteStartsWithWhatIsWholeBeforeTheCut() throws IOException {
     DiskJournal journal = start(new MemoryReplica());
@@ -185,7 +185,6 @@ class JournalDamageTest extends JournalOnDisk {
   }
 
   @Test
-  @LongTest
   void aSegmentThatWasJustBegunMayBeAnything() throws IOException {
     DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 5);
@@ -313,7 +312,6 @@ class JournalDamageTest extends JournalOnDisk {
   }
 
   @Test
-  @LongTest
   void aFirstStartThatWasNotFinishedIsBegunAnew() throws IOException {
     stop(start(new MemoryReplica()));
     Path json = directory.resolve("journal.json");

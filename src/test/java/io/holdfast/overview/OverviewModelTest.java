@@ -3,6 +3,7 @@ package io.holdfast.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.model.ClientId;
 import io.holdfast.object.ObjectType;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Clients acquire and release real locks at random, and hang. A model that knows only what they did says what is stuck.
  */
+@LongTest
 class OverviewModelTest {
   private static final int CLIENTS = 9;
   private static final int STEPS = 400;

@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.Iteration;
 import io.holdfast.value.ListValue;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * Objects whose parts say what they hold are used as that, without Python: iterators, arrays, series, instances of
  * subclasses. {@code src/test/python/as_data.py} makes them and says what is right.
  */
+@LongTest
 class AsDataTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "as_data.py");
   private static final Path GOLDEN = Path.of("src", "test", "resources", "golden", "as_data");

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.LongTest;
 import io.holdfast.value.Iteration;
 import io.holdfast.value.Value;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A few bytes that stand for endless items, for huge ones, or for endless work, are refused before they cost much. */
+@LongTest
 class IteratorBombsTest {
   private static final byte[] ENDLESS = call("itertools.count", "K\0");
   private static final byte[] MANY = call("builtins.range", "K\0J", Assembly.int32(900_000), "K\1");

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Small pickles that stand for much: what they stand for is refused, or kept as small as it came. */
+@LongTest
 class PickleBombsTest {
   private static final int A_MILLION = 1_000_000;
   private static final Duration SOON = Duration.ofMinutes(1);
@@ -67,7 +68,6 @@ class PickleBombsTest {
 
   // ---------------------------------------------------------------- depth
 
-  @LongTest
   @Test
   void aMillionLevelsTakeNoStack() throws Exception {
     Object[][] levels = {
@@ -150,7 +150,6 @@ class PickleBombsTest {
 
   // ---------------------------------------------------------------- sharing
 
-  @LongTest
   @Test
   void whatIsSharedIsCountedAsOftenAsItIsReached() {
     // x = (); x = (x, x) sixty times
@@ -214,7 +213,6 @@ class PickleBombsTest {
     assertThat(allocated(() -> open(pickle, PickleLimits.DEFAULT))).isLessThan(100L << 20);
   }
 
-  @LongTest
   @Test
   void longNamesAreNotPutTogetherAgainAndAgain() {
     byte[] name = "n".repeat(1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);

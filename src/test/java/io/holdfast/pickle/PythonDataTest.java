@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.Hashing;
 import io.holdfast.value.Ordering;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What every Python here says of objects that are nothing but data, the host says of the values that they come as:
  * repr, truth, whether they may be keys, and what is equal and how it is ordered, each with each.
  */
+@LongTest
 class PythonDataTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "data_objects.py");
   /** Names of members are code of their class. */

@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Decimals, dates and the like that a Java client writes are Python's own, and those of Python are Java's. */
+@LongTest
 class PythonLiteralTest {
   private static final List<Value> LITERALS = List.of(PythonLiteral.of(new BigDecimal("12.50")),
       PythonLiteral.of(new BigDecimal("-1E+40")), PythonLiteral.of(LocalDate.of(2026, 1, 31)),

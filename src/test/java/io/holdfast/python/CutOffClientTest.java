@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.LongTest;
 import io.holdfast.python.StockClient.Answer;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Stock Python clients of a host that the rest of its cluster took for lost. */
+@LongTest
 class CutOffClientTest {
   @Test
   void aClientWhoseSessionTheClusterHasEndedIsDisconnectedAndCanConnectAgain() throws Exception {

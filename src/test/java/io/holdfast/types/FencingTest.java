@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.object.SharedObject;
 import io.holdfast.value.DictValue;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * random, as by a long garbage collection or a slow network, so that leases run out behind their backs and calls that
  * were sent long ago arrive after those of later holders. No object accepts a token after a higher one.
  */
+@LongTest
 class FencingTest {
   private static final int CLIENTS = 5;
   private static final int STEPS = 600;

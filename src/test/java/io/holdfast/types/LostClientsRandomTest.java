@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectRuntime;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Clients wait for items, lose their connections, come back, cancel and die. Each item is received once by a client
  * that lives, or is still in the queue. A failure names its seed.
  */
+@LongTest
 class LostClientsRandomTest {
   private static final long SEEDS = TestExtent.of(200, 5_000);
   private static final int STEPS = 200;
