@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.JksOptions;
@@ -103,8 +104,8 @@ public final class Cluster {
 
   private static void secure(VertxOptions vertxOptions, ClusterOptions options) {
     ClusterIdentity identity = options.getIdentity();
-    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS)
-        .setClusterPingInterval(PING_EVERY_MS).setClusterPingReplyInterval(LONGEST_SILENCE_MS);
+    vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS);
+    pingSooner(vertxOptions.getEventBusOptions());
     if (FormerHosts.isOne(options)) {
       return;
     }
@@ -112,6 +113,14 @@ public final class Cluster {
         .setKeyCertOptions(new JksOptions().setValue(Buffer.buffer(identity.keyStore()))
             .setPassword(ClusterIdentity.PASSWORD))
         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(identity.certificatePem())));
+  }
+
+  /** Times that the application has chosen stay. */
+  private static void pingSooner(EventBusOptions bus) {
+    if (bus.getClusterPingInterval() == EventBusOptions.DEFAULT_CLUSTER_PING_INTERVAL
+        && bus.getClusterPingReplyInterval() == EventBusOptions.DEFAULT_CLUSTER_PING_REPLY_INTERVAL) {
+      bus.setClusterPingInterval(PING_EVERY_MS).setClusterPingReplyInterval(LONGEST_SILENCE_MS);
+    }
   }
 
   /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster. */
