@@ -334,6 +334,8 @@
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${test.forks}</forkCount>
+          <!-- the same order everywhere, with short classes last -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <!-- Hazelcast moves its 271 partitions whenever a node comes or goes -->
             <hazelcast.partition.count>13</hazelcast.partition.count>

@@ -38,7 +38,6 @@ class GrownClusterIT {
   void begin() throws Exception {
     vertx = Vertx.vertx();
     cluster = new ClusterOfHosts(directory);
-    cluster.add(3, "--expect", "3");
   }
 
   @AfterEach
@@ -64,7 +63,7 @@ class GrownClusterIT {
   @LongTest
   @Test
   void aHostThatWasAloneIsTheFirstOfThreeAndTheLastIsAloneAgain() throws Exception {
-    Place founder = cluster.placeOf(cluster.hosts().get(0));
+    Place founder = cluster.add(3, "--expect", "3").get(0);
     copy(GOLDEN, founder.host().data());
     HostProcess alone = founder.host().with("--bridge", founder.bridge(), "--python", founder.python()).start();
     alone.awaitReady();
@@ -130,6 +129,7 @@ class GrownClusterIT {
   @LongTest
   @Test
   void dataOfAnotherClusterIsRefused() throws Exception {
+    cluster.add(1, "--expect", "1");
     cluster.startAll();
     Place stranger = cluster.add(1).get(0);
     HostProcess alone = stranger.host().with("--bridge", stranger.bridge(), "--python", stranger.python()).start();
