@@ -175,8 +175,9 @@ final class ClusterControl {
       } else if (!next.present()) {
         throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
       }
-      return directory.handOver(next.id()).map(next.id()).recover(e -> Future.failedFuture(new Unavailable(
-          "the objects stay where they are: " + e.getMessage())));
+      return directory.handOver(next.id()).recover(e -> Future.failedFuture(new Unavailable(
+          "the objects stay where they are: " + e.getMessage()))).compose(voted -> directory.awaitOwner())
+          .map(next.id());
     });
   }
 

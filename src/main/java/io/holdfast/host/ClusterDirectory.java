@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private static final Logger log = LoggerFactory.getLogger(ClusterDirectory.class);
   private static final String OWNER = "owner";
+  private static final String DECIDES = "owner.decides";
   private static final String CLAIM = "name.claim";
   private static final String RELEASE = "name.release";
   private static final String LOSE = "name.lose";
@@ -168,6 +169,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     objects = local;
     sessions = new ClusterSessions(this, link, table, clock);
     link.answer(OWNER, this::isOwner);
+    link.answer(DECIDES, (from, arguments) -> decides() ? Future.succeededFuture(Value.none())
+        : Future.failedFuture(NodeLink.ELSEWHERE));
     link.answer(NEEDED, (from, arguments) -> needed.get().map(names -> Value.list(names.stream()
         .filter(name -> Names.isAnonymous(name) && places.find(name).equals(Optional.of(from))).map(Value::of)
         .toList())));
@@ -452,6 +455,11 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
             follow(nodeId);
           }
         }));
+  }
+
+  /** Completes when a host runs the objects. The one that has the votes still reads the log and meets the others. */
+  Future<Void> awaitOwner() {
+    return askOwner(DECIDES).mapEmpty();
   }
 
   // ---------------------------------------------------------------- calls

@@ -4,6 +4,7 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.SharedObjects;
 import io.holdfast.client.TestWorker;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
@@ -25,6 +26,7 @@ import io.vertx.core.eventbus.DeliveryContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -123,6 +125,23 @@ class OwnerChangeTest {
     enough.set(true);
     await(Future.all(clients), "the clients");
     assertThat(stored()).isEqualTo(before + added.get());
+  }
+
+  @Test
+  void aMoveEndsWhenTheNextOwnerServes() {
+    List<HostOperations> voters = VOTERS.stream()
+        .map(host -> await(SharedObjects.connect(host.vertx()), "a client").host()).toList();
+    int moves = 0;
+    for (int attempts = 0; moves < 3; attempts++) {
+      assertThat(attempts).as("attempts; Raft may refuse one on a busy machine").isLessThan(10);
+      stored();
+      String next = await(voters.get(0).clusterMove(Optional.empty()).otherwiseEmpty(), "the move");
+      if (next != null) {
+        moves++;
+        assertThat(voters).anyMatch(voter -> await(voter.clusterStatus(), "the status").hosts().stream()
+            .anyMatch(host -> host.id().equals(next) && host.owner()));
+      }
+    }
   }
 
   private static long stored() {
