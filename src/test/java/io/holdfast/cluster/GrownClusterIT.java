@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
 class GrownClusterIT {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
+  private static final int DECLARED = 100;
   private static final int LONG = (1 << 20) + 100; // characters of an item of the golden journal
 
   @TempDir
@@ -124,6 +126,45 @@ class GrownClusterIT {
       Calls.await(operations.clusterRemove(other.id()), "the removal of " + other);
     }
     Calls.await(objects.close(), "the end of the client");
+  }
+
+  @LongTest
+  @Test
+  void anOwnerStartsThoughItIsDeposedWhileItMakesItsDeclaredObjects() throws Exception {
+    for (String host : List.of("a", "b", "c")) {
+      cluster.add(1, Stream.concat(Stream.of("--expect=3"), IntStream.range(0, DECLARED)
+          .mapToObj(i -> "--declare=" + host + i + "=counter")).toArray(String[]::new));
+    }
+    for (HostProcess host : cluster.hosts()) {
+      host.start();
+    }
+    HostProcess first = cluster.owner();
+    Calls.await(vertx.timer(500), "its first objects");
+    first.signal("STOP");
+    for (HostProcess host : cluster.hosts()) {
+      if (host != first) {
+        host.awaitReady();
+      }
+    }
+    first.signal("CONT");
+    first.awaitReady();
+  }
+
+  /** Ratis would step down, and the host would read all its objects again. */
+  @LongTest
+  @Test
+  void theOnlyVoterKeepsItsTermThoughItsJvmIsPaused() throws Exception {
+    HostProcess only = cluster.add(1, "--expect", "1").get(0).host();
+    cluster.startAll();
+    try (CountingClient client = new CountingClient(cluster.connect(vertx, only), "paused")) {
+      only.signal("STOP");
+      Calls.await(vertx.timer(2_000), "the end of the pause");
+      only.signal("CONT");
+      for (int i = 0; i < 5; i++) {
+        client.awaitAnswer();
+      }
+    }
+    assertThat(only.log()).containsOnlyOnce("this host owns the objects");
   }
 
   @LongTest
