@@ -1,6 +1,7 @@
 package io.holdfast;
 
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -12,6 +13,7 @@ class DependencyDirectionTest {
 
   @Test
   void packagesDependOneWay() {
+    assertThat(classes.contain(Main.class)).as("the classes were found; empty layers break no rule").isTrue();
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * {@code -Dhazelcast.logging.type=slf4j} there.
  */
 public final class Cluster {
+  private static final Logger log = LoggerFactory.getLogger(Cluster.class);
   private static final int CONNECT_TIMEOUT_MS = 3_000;
   private static final long PING_EVERY_MS = 1_000;
   /**
@@ -76,9 +78,11 @@ public final class Cluster {
 
   /** Vert.x 5.2 tells the sender that a message for a lost node was not written, and then throws by mistake. */
   private static void unhandled(Throwable e) {
-    if (!"Promise already completed".equals(e.getMessage()) || Stream.of(e.getStackTrace()).noneMatch(frame ->
+    if ("Promise already completed".equals(e.getMessage()) && Stream.of(e.getStackTrace()).anyMatch(frame ->
         frame.getClassName().endsWith(".OutboundConnection") || frame.getMethodName().equals("operationComplete"))) {
-      LoggerFactory.getLogger(Cluster.class).error("Unhandled exception", e);
+      log.debug("a message for a lost node was not written", e);
+    } else {
+      log.error("Unhandled exception", e);
     }
   }
 

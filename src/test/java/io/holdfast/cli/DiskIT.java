@@ -148,7 +148,9 @@ class DiskIT {
       }
       SharedDict<String, String> dict = connect(address);
       Throwable refused = null;
-      while (refused == null) { // the host looks at the disk several times a second
+      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+      // The host looks at the disk several times a second, and may have looked while it was being filled.
+      while ((refused == null || !refused.getMessage().contains(" 0.0 MiB free")) && System.nanoTime() < end) {
         refused = await(dict.put("key", "value", Optional.empty()).<Throwable>mapEmpty()
             .otherwise(failure -> failure));
       }

@@ -105,6 +105,17 @@ class StoppingHostTest {
     }
   }
 
+  /** Calls that did not run wait for another owner, in vain. */
+  @LongTest
+  @Test
+  void toOtherNodesIfItIsTheOwner() {
+    try (LocalCluster cluster = new LocalCluster()) {
+      Host owner = cluster.host(new HostOptions());
+      Host other = cluster.host(new HostOptions());
+      errorsAreTrue(owner, await(SharedObjects.connect(other.vertx()), "a client"), owner::stop);
+    }
+  }
+
   @LongTest
   @Test
   void aSessionThatTheOwnerCannotStoreIsRefusedAndNotTakenForEnded() {

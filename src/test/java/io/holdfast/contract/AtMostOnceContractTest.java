@@ -3,7 +3,6 @@ package io.holdfast.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
-import io.holdfast.kit.TestExtent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
 @LongTest
 class AtMostOnceContractTest extends ContractHost {
   private static final Logger log = LoggerFactory.getLogger(AtMostOnceContractTest.class);
-  private static final long SECONDS = Long.getLong("holdfast.lossy.seconds", TestExtent.of(1, 5, 5));
+  private static final long SECONDS = Long.getLong("holdfast.lossy.seconds", 5);
   private static final int CASES_AT_A_TIME = 8;
 
   @Test

@@ -3,6 +3,9 @@ package io.holdfast.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.JournalRecord.Made;
@@ -34,6 +37,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Several voters in one JVM, without hosts around them. */
 @LongTest
@@ -325,8 +329,21 @@ class ClusterJournalTest {
   }
 
   @Test
-  void anEntryThatComesAmidAHandOverDoesNotSpoilIt() throws Exception {
+  void anEntryThatIsRefusedAmidAHandOverBeginsNoOtherTerm() throws Exception {
     start(3);
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    Logger log = (Logger) LoggerFactory.getLogger(ClusterJournal.class);
+    log.addAppender(logged);
+    try {
+      handOverAmidReads();
+    } finally {
+      log.detachAppender(logged);
+    }
+    assertThat(logged.list).noneMatch(line -> line.getFormattedMessage().contains("LeaderSteppingDown"));
+  }
+
+  private void handOverAmidReads() {
     for (int i = 0; i < 5; i++) {
       Voter owner = owner();
       Journal journal = owner.journal.current();

@@ -19,7 +19,7 @@ class ManagerDifferentialIT {
   /** The same every time, so that a red build is somebody's doing; other seeds by hand. */
   private static final String SEED = System.getProperty("holdfast.differential.seed", "2026");
   private static final String SEQUENCES = System.getProperty("holdfast.differential.sequences",
-      String.valueOf(TestExtent.of(20, 40, 280)));
+      String.valueOf(TestExtent.of(40, 280)));
   private static final long DEADLINE_S = 300;
 
   @TempDir

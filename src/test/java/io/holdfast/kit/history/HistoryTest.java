@@ -269,7 +269,7 @@ class HistoryTest {
   @MethodSource("objects")
   void aLongHistoryTakesTheWorkOfItsLength(String name, Supplier<PlainObject> maker,
       Function<List<Recorded>, Verdict> judge) {
-    List<Recorded> history = Concurrently.play(new Random(7), maker.get(), 8, TestExtent.of(5_000, 20_000, 50_000), 0);
+    List<Recorded> history = Concurrently.play(new Random(7), maker.get(), 8, TestExtent.of(20_000, 50_000), 0);
     assertThat(judge.apply(history)).isEqualTo(new Verdict.Linearizable());
   }
 
