@@ -216,10 +216,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     return reign != null;
   }
 
-  /** Answers questions about sessions. A former owner does not know them any more, so it must not deny them. */
+  /**
+   * Answers questions about sessions. A former owner does not know them any more, so it must not deny them. The next
+   * owner is asked then, also if this one is deposed before its journal has the answer.
+   */
   void answerAsOwner(String topic, NodeLink.Topic answer) {
-    link.answer(topic, (from, arguments) -> hasSessions() ? answer.answer(from, arguments)
-        : Future.failedFuture(NodeLink.ELSEWHERE));
+    link.answer(topic, (from, arguments) -> !hasSessions() ? Future.failedFuture(NodeLink.ELSEWHERE)
+        : answer.answer(from, arguments).recover(e -> Future.failedFuture(hasSessions() ? e : NodeLink.ELSEWHERE)));
   }
 
   /** Whether this node has all sessions: it decides, or begins to and is told about them by the other nodes. */
