@@ -118,8 +118,13 @@ public final class SessionTable implements SessionLedger {
     SessionOpened opened = new SessionOpened(ids.get(), secrets.get(), leaseMs, user);
     Promise<Void> kept = Promise.promise();
     Session session = add(opened, client, attachment, kept.future());
-    (isKeptHere() ? keep(opened) : cluster.open(session)).onComplete(kept);
+    (isKeptHere() ? keepOrPassOn(session) : cluster.open(session)).onComplete(kept);
     return session;
+  }
+
+  /** An owner that is deposed before its journal has the session asks the next one, as any other node would. */
+  private Future<Void> keepOrPassOn(Session session) {
+    return keep(session.opened()).recover(e -> isKeptHere() ? Future.failedFuture(e) : cluster.open(session));
   }
 
   /** The same lease, or the longest that this host allows if that is shorter. */

@@ -42,8 +42,8 @@ class FullVoterTest {
       Host other = cluster.host(new HostOptions());
       await(other.create("counter", "stored", DictValue.of()), "an object");
       List<Future<Void>> kept = new CopyOnWriteArrayList<>();
-      long clients = other.vertx().setPeriodic(5, next ->
-          kept.add(other.sessions().open(60_000, Future::succeededFuture).kept()));
+      long clients = other.vertx().setPeriodic(5, next -> List.of(owner, other).forEach(host ->
+          kept.add(host.sessions().open(60_000, Future::succeededFuture).kept())));
       room.set(0);
       until(other, "it has handed over", () -> owner.notReady().filter(why -> why.contains("keeps no copy"))
           .isPresent() && !owner.has("stored"));
