@@ -1,4 +1,5 @@
 """The background thread of a connection. It runs only while the program must hear of something without waiting."""
+import contextlib
 import socket
 import sys
 import threading
@@ -33,6 +34,8 @@ class Keeper:
             self.holds = max(0, self.holds + holds)
             self.promises = max(0, self.promises + promises)
             if self.holds + self.promises > 0 and self.thread is None:
+                self.alarm = socket.socketpair()  # here, because a fork may come before the thread has run
+                self.alarm[0].setblocking(False)
                 self.thread = threading.Thread(target=self.run, daemon=True, name="holdfast")
                 self.thread.start()
         if promises > 0:
@@ -40,23 +43,22 @@ class Keeper:
 
     def pause(self) -> None:
         """Ends the thread for a moment, if it is not in the middle of something."""
-        thread = self.thread
-        if thread is not None and thread is not threading.current_thread():
+        with self.lock:
+            thread = self.thread
+            if thread is None or thread is threading.current_thread():
+                return
             self.paused = True
-            self.wanted.set()
-            try:
-                for end in self.alarm[1:]:
-                    end.send(b"!")
-            except OSError:
-                pass  # it is ending already
-            thread.join(PAUSE_S)
+            self.alarm[1].send(b"!")
+        self.wanted.set()
+        thread.join(PAUSE_S)
 
     def go_on(self) -> None:
         """Starts it again."""
         if self.paused:
-            self.paused = False
-            if self.thread is not None:  # it was busy for too long
-                self.alarm[0].recv(1)
+            with self.lock, contextlib.suppress(BlockingIOError):
+                self.paused = False
+                if self.thread is not None:  # it was busy for too long
+                    self.alarm[0].recv(1)
             self.count()
 
     def silence(self) -> None:
@@ -73,7 +75,7 @@ class Keeper:
 
     def run(self) -> None:
         """What the thread does."""
-        self.alarm, idle_since = socket.socketpair(), time.monotonic()
+        idle_since = time.monotonic()
         while True:
             connection = self.connection()
             with self.lock:

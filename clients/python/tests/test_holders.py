@@ -7,9 +7,11 @@ import subprocess
 import sys
 import threading
 import unittest
+from unittest import mock
 
 import holdfast
 from holdfast import aio
+from holdfast.keeper import Keeper
 
 from .host import HOST, KEY, PACKAGES
 
@@ -32,6 +34,18 @@ class HoldersTest(unittest.TestCase):
         said = subprocess.run([sys.executable, "-W", "error", "-c", program], stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, timeout=60, env=dict(os.environ, PYTHONPATH=PACKAGES)).stdout
         self.assertEqual(b"True", said.strip())
+
+    def test_a_fork_goes_on_though_the_background_thread_has_not_run_yet(self):
+        keeper, run = self.manager._line.keeper, Keeper.run
+        scheduled, works = threading.Event(), threading.Event()
+        self.addCleanup(scheduled.set)
+        keeper.on_tick.append(works.set)
+        lock = self.manager.named("slow-%d" % random.randrange(1 << 60)).Lock()
+        with mock.patch.object(Keeper, "run", lambda same: scheduled.wait() and run(same)), lock:
+            keeper.pause()  # as before a fork
+            keeper.go_on()
+            scheduled.set()
+            self.assertTrue(works.wait(60))
 
     @unittest.skipUnless(hasattr(signal, "SIGSTOP"), "no such signal here")
     def test_a_stopped_program_that_promised_to_ping_loses_its_lock(self):
