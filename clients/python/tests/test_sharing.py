@@ -20,6 +20,8 @@ from holdfast.sync import _take
 
 from .host import HOST, KEY
 
+with_safe_locks = unittest.skipIf(sys.version_info < (3, 10), "here a signal can keep 'with' from releasing a lock")
+
 
 def take_one(jobs, results):
     """Runs in a process that is started anew."""
@@ -107,6 +109,7 @@ class SharingTest(unittest.TestCase):
             os.environ.update(environment)
         self.assertEqual(10, numbers["a"])
 
+    @with_safe_locks
     def test_an_interrupted_get_takes_nothing(self):
         jobs = self.manager.Queue()
 
@@ -131,7 +134,7 @@ class SharingTest(unittest.TestCase):
             signal.setitimer(signal.ITIMER_REAL, 0)
             signal.signal(signal.SIGALRM, before)
 
-    @unittest.skipIf(sys.version_info < (3, 10), "here not even 'with' releases a lock whenever an exception comes")
+    @with_safe_locks
     def test_an_interrupted_thread_leaves_no_lock_behind(self):
         def interrupt(number, frame):
             raise Interrupted
