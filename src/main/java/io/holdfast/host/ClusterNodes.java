@@ -48,10 +48,10 @@ final class ClusterNodes {
   private static final long LOOK_EVERY_MS = 500;
   /** A node is asked again after so many looks: it may have got a vote, and the cluster may have lost its address. */
   private static final int LOOKS_TO_REFRESH = 6;
-  /** A member that has not answered for so many looks does not run Holdfast, or cannot be reached. */
+  /** A member that has taken no question for so many looks does not run Holdfast, or cannot be reached. */
   private static final int LOOKS_FOR_STRANGERS = 10;
-  /** A host does not wait longer for its vote before it is ready. */
-  private static final int LOOKS_FOR_VOTE = 60;
+  /** A host does not wait longer for its vote, or for a slow member's answer, before it is ready. */
+  private static final int MOST_LOOKS = 60;
   /** The owner makes so many hosts voters by itself, or more if they expect more. */
   private static final int ENOUGH_VOTERS = 3;
 
@@ -107,6 +107,7 @@ final class ClusterNodes {
   private final Map<String, Node> nodes = new ConcurrentHashMap<>(); // the others
   private final Map<String, Node> away = new ConcurrentHashMap<>(); // voters that have left, by their names
   private final Set<String> asked = new HashSet<>();
+  private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private int looks;
   private boolean closed;
   private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
@@ -273,7 +274,9 @@ final class ClusterNodes {
     }
     String why = "the data directories of two hosts belong to different clusters, " + group.cluster() + " and "
         + cluster + "; start the one that shall join with an empty data directory";
-    log.warn(why);
+    if (otherClusters.add(cluster)) {
+      log.warn(why);
+    }
     refusal = why;
     return Optional.of(why);
   }
@@ -284,15 +287,19 @@ final class ClusterNodes {
         : group.unreadable().map(why -> "this host cannot read the log of the cluster: " + why);
   }
 
-  /** Whether all members have said what they are. Those without Holdfast never do, so this ends after a while. */
+  /**
+   * Whether all members have said what they are. Those without Holdfast never do, so this ends after a while. A
+   * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
+   */
   boolean haveMet() {
-    return looks > LOOKS_FOR_STRANGERS || nodes.size() == members.nodes().size() - 1;
+    return nodes.size() == members.nodes().size() - 1 || looks > MOST_LOOKS
+        || looks > LOOKS_FOR_STRANGERS && nodes.keySet().containsAll(asked);
   }
 
   /** Whether the owner will soon give this host a vote and a copy of all objects. */
   boolean awaitsVote() {
     long voters = nodes.values().stream().filter(node -> !node.cluster.isEmpty()).count();
-    return group != null && !group.isVoter() && !group.hasVoted() && looks < LOOKS_FOR_VOTE
+    return group != null && !group.isVoter() && !group.hasVoted() && looks < MOST_LOOKS
         && voters < Math.max(ENOUGH_VOTERS, options.getExpectedVoters());
   }
 
@@ -421,13 +428,13 @@ final class ClusterNodes {
     }
   }
 
-  /** The oldest of the hosts that a new cluster expects begins the log, when all of them are there. */
+  /** The oldest of the hosts that a new cluster expects begins the log, when all are there and no member has one. */
   private void found(List<String> present) {
     List<String> hosts = present.stream().filter(node -> node.equals(nodeId)
         || nodes.containsKey(node) && !nodes.get(node).voter.isEmpty()).toList();
     boolean hasLog = nodes.values().stream().anyMatch(node -> !node.cluster.isEmpty());
     int expected = options.getExpectedVoters();
-    if (hasLog || hosts.size() < expected || !hosts.get(0).equals(nodeId)) {
+    if (hasLog || !haveMet() || hosts.size() < expected || !hosts.get(0).equals(nodeId)) {
       return;
     }
     List<String> first = hosts.subList(0, expected);

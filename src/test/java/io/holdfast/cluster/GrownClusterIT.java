@@ -186,5 +186,7 @@ class GrownClusterIT {
       assertThat(client.failures()).isEmpty();
       assertThat(client.mistakes()).isEmpty();
     }
+    assertThat(cluster.hosts().get(0).log().lines()).filteredOn(line -> line.contains("different clusters"))
+        .hasSizeLessThan(2);
   }
 }

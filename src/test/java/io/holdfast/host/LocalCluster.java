@@ -78,9 +78,13 @@ public final class LocalCluster implements AutoCloseable {
 
   /** As above. @param room the free bytes of its disk */
   Host voter(HostOptions options, LongSupplier room) {
+    return await(startVoter(vertx(), options, room), "a host with a journal");
+  }
+
+  /** As above, without waiting for it. */
+  Future<Host> startVoter(Vertx vertx, HostOptions options, LongSupplier room) {
     begun = true;
-    Vertx vertx = vertx();
-    return await(Host.start(vertx, options.setJournal(journal(directory(), room))), "a host with a journal");
+    return Host.start(vertx, options.setJournal(journal(directory(), room)));
   }
 
   /** Has the owner end all sessions of such clients, as when it has lost sight of their node for too long. */
