@@ -420,16 +420,15 @@ public final class Host implements Shareable {
   }
 
   /**
-   * Asks the next owner if this host loses the objects of its cluster meanwhile, as {@link Router} does for the calls
-   * of clients. That does no harm, because the second attempt finds what the first one has made.
+   * Asks the next owner if this host loses the objects of its cluster before it knows whether it has made this one.
+   * That does no harm, because the second attempt finds what the first one has made.
    */
   private Future<HostOperations.Created> atAnyOwner(Supplier<Future<HostOperations.Created>> create) {
     boolean wasOwner = directory.decides();
     return create.get().recover(first -> {
-      boolean isDeposed = wasOwner && !directory.decides()
-          && (first instanceof Unavailable || first instanceof HoldfastException.Unknown);
-      return !isDeposed ? Future.failedFuture(first) : atAnyOwner(create).recover(next ->
-          Future.failedFuture(first instanceof Unavailable ? next : first)); // it may still have run
+      boolean isDeposed = wasOwner && !directory.decides() && first instanceof HoldfastException.Unknown;
+      return !isDeposed ? Future.failedFuture(first)
+          : atAnyOwner(create).recover(next -> Future.failedFuture(first)); // it may still have run
     });
   }
 

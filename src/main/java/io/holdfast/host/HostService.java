@@ -147,6 +147,17 @@ final class HostService implements HostOperations {
 
   /** As above. @param loop where the object runs if it is made here; null for the next event loop */
   Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
+    return orAtNextOwner(() -> createNow(type, name, options, loop));
+  }
+
+  /** What has not run because this host has lost the objects of its cluster meanwhile, the next owner does. */
+  private Future<Created> orAtNextOwner(Supplier<Future<Created>> attempt) {
+    boolean wasOwner = directory.decides();
+    return attempt.get().recover(e -> e instanceof Unavailable && wasOwner && !directory.decides()
+        ? orAtNextOwner(attempt) : Future.failedFuture(e));
+  }
+
+  private Future<Created> createNow(String type, Optional<String> name, DictValue options, EventLoop loop) {
     try {
       name.ifPresent(Names::requireValid);
       ObjectType known = types.find(type);
@@ -316,6 +327,10 @@ final class HostService implements HostOperations {
 
   @Override
   public Future<Created> find(String name) {
+    return orAtNextOwner(() -> findNow(name));
+  }
+
+  private Future<Created> findNow(String name) {
     LocalObject local = objects.entry(name);
     return local == null || local.lasts && !directory.decides() ? findElsewhere(name)
         : there(local, name).map(object -> described(object, false))

@@ -111,8 +111,11 @@ public final class Router {
   }
 
   private static boolean changesNames(Call call) {
-    String operation = call.operation();
-    return operation.equals("drop") || operation.equals("create") && call.target().name().isEmpty();
+    return call.operation().equals("drop") || isCreate(call);
+  }
+
+  private static boolean isCreate(Call call) {
+    return call.operation().equals("create") && call.target().name().isEmpty();
   }
 
   /** No object can remember the calls that make or drop it, so the session remembers them. */
@@ -165,6 +168,9 @@ public final class Router {
    * @return false if the object is not here; the call is not answered then
    */
   boolean callHere(Call call) {
+    if (isCreate(call)) {
+      directory.takes(call); // so that it goes on at the next owner if this one is deposed before its journal answers
+    }
     if (closed) {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
     } else if (call.caller().repeatable() && changesNames(call) && directory.decides()) {

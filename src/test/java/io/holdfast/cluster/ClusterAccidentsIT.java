@@ -95,7 +95,10 @@ class ClusterAccidentsIT {
 
   /** More than the log has set aside on the disk. */
   private void writeMuch(HostProcess through) throws Exception {
-    SharedObjects objects = cluster.connect(vertx, through);
+    writeMuch(cluster.connect(vertx, through));
+  }
+
+  private void writeMuch(SharedObjects objects) throws Exception {
     SharedDict<String, String> texts = objects.dict("texts", String.class, String.class);
     for (int i = 0; i < 4; i++) {
       until("a change is accepted", () -> texts.set("long", "x".repeat(300_000)).map(true)
@@ -151,8 +154,9 @@ class ClusterAccidentsIT {
   @Test
   void anOwnerWithAFullDiskHandsOver() throws Exception {
     assumeTrue(disks.areThere(), "no disk can be mounted");
+    SharedObjects objects = cluster.connect(vertx, others.get(0)); // a handshake has less patience than a call
     disks.fill(owner.data());
-    writeMuch(others.get(0));
+    writeMuch(objects);
     assertThat(cluster.owner()).isNotSameAs(owner);
   }
 

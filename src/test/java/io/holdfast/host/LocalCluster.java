@@ -87,6 +87,12 @@ public final class LocalCluster implements AutoCloseable {
     return Host.start(vertx, options.setJournal(journal(directory(), room)));
   }
 
+  /** Starts a host with the data of the latest voter, which has stopped. */
+  Host latestVoterAgain() {
+    return await(Host.start(vertx(), new HostOptions().setJournal(journal(directories.get(directories.size() - 1),
+        () -> Long.MAX_VALUE))), "the same voter again");
+  }
+
   /** Has the owner end all sessions of such clients, as when it has lost sight of their node for too long. */
   public static void endSessions(Host owner, String language) {
     await(Future.all(owner.sessions().all().filter(session -> session.client().language().equals(language))
