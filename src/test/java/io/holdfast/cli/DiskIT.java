@@ -28,6 +28,8 @@ class DiskIT {
   private static final String CHUNK = "x".repeat(200_000);
   /** The host keeps half of them free. */
   private static final int MEGABYTES = 128;
+  /** Two minutes: after a snapshot that found no room, the host rests ten times as long as that took. */
+  private static final int TRIES = 1_200;
 
   @TempDir
   Path directory;
@@ -40,7 +42,7 @@ class DiskIT {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(3, TimeUnit.MINUTES);
   }
 
   private HoldfastProcess serve(Path data, String... more) throws Exception {
@@ -86,7 +88,7 @@ class DiskIT {
             "free some space");
         assertThat(await(dict.get("key-0"))).isEqualTo(CHUNK);
         Files.delete(ballast);
-        await(putOnceThereIsRoom(dict, "key-" + kept, 200));
+        await(putOnceThereIsRoom(dict, "key-" + kept, TRIES));
         kept++;
         assertThat(await(dict.get("key-" + (kept - 1)))).isEqualTo(CHUNK);
       } // killed
@@ -120,14 +122,14 @@ class DiskIT {
         fill(dict);
         assertThat(await(dict.pop("key-1"))).isEqualTo(CHUNK);
         await(dict.clear());
-        await(putOnceThereIsRoom(dict, "key-0", 200));
+        await(putOnceThereIsRoom(dict, "key-0", TRIES));
         fill(dict);
         host.terminate();
         host.ended();
       }
       try (HoldfastProcess host = serve(data, "--fresh", "d")) {
         SharedDict<String, String> dict = connect(host);
-        await(putOnceThereIsRoom(dict, "key-0", 200));
+        await(putOnceThereIsRoom(dict, "key-0", TRIES));
         assertThat(await(dict.length())).isEqualTo(1);
       }
     }
