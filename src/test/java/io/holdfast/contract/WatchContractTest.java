@@ -161,6 +161,11 @@ class WatchContractTest extends ContractHost {
     SharedCounter counter = counter(objects, "drop-" + entrance, 1);
     BlockingQueue<Object> seen = seen(objects.watch(counter, 0));
     assertThat(next(seen)).isInstanceOf(Gap.class);
+    // A request that came after the drop would go on at the next object of the name.
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (((DictValue) await(objects.call("drop-" + entrance, "describe"))).get("watching").equals(Value.of(0))) {
+      assertThat(end - System.nanoTime()).as("the time for the watch to ask for more").isPositive();
+    }
     await(objects.drop("drop-" + entrance));
     assertThat(next(seen)).isInstanceOf(ObjectGone.class);
     assertThat(next(seen)).isEqualTo(END);
