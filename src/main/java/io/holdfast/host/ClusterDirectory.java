@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -214,6 +215,12 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   @Override
   public boolean decides() {
     return reign != null;
+  }
+
+  @Override
+  public BooleanSupplier deposal() {
+    Reign now = reign;
+    return () -> now != null && now.over;
   }
 
   /**

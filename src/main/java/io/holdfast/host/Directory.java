@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Knows where the objects are that this node does not have, and sends calls there. One host of a cluster, the owner,
@@ -19,6 +20,11 @@ interface Directory {
 
   /** Whether this node is the owner. */
   boolean decides();
+
+  /** Tells later whether this node, which is the owner now, has been deposed since. It may be the owner again then. */
+  default BooleanSupplier deposal() {
+    return () -> false;
+  }
 
   /**
    * Whether a call of a stored object that is at this node may run here.

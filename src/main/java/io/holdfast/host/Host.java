@@ -416,20 +416,7 @@ public final class Host implements Shareable {
 
   /** Finds a named object or makes it, as {@link HostOperations#create} does. */
   public Future<HostOperations.Created> create(String type, String name, DictValue options) {
-    return atAnyOwner(() -> service.create(type, Optional.of(name), options));
-  }
-
-  /**
-   * Asks the next owner if this host loses the objects of its cluster before it knows whether it has made this one.
-   * That does no harm, because the second attempt finds what the first one has made.
-   */
-  private Future<HostOperations.Created> atAnyOwner(Supplier<Future<HostOperations.Created>> create) {
-    boolean wasOwner = directory.decides();
-    return create.get().recover(first -> {
-      boolean isDeposed = wasOwner && !directory.decides() && first instanceof HoldfastException.Unknown;
-      return !isDeposed ? Future.failedFuture(first)
-          : atAnyOwner(create).recover(next -> Future.failedFuture(first)); // it may still have run
-    });
+    return service.declare(type, name, options, null);
   }
 
   /**
@@ -447,7 +434,7 @@ public final class Host implements Shareable {
 
   /** As {@link #create}. If the object is made here, it runs on that event loop, where most of its callers are. */
   public Future<HostOperations.Created> createOn(EventLoop loop, String type, String name, DictValue options) {
-    return atAnyOwner(() -> service.create(type, Optional.of(name), options, loop));
+    return service.declare(type, name, options, loop);
   }
 
   /**

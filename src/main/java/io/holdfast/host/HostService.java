@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -147,14 +148,27 @@ final class HostService implements HostOperations {
 
   /** As above. @param loop where the object runs if it is made here; null for the next event loop */
   Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
-    return orAtNextOwner(() -> createNow(type, name, options, loop));
+    return atAnyOwner(() -> createNow(type, name, options, loop), false);
   }
 
-  /** What has not run because this host has lost the objects of its cluster meanwhile, the next owner does. */
-  private Future<Created> orAtNextOwner(Supplier<Future<Created>> attempt) {
-    boolean wasOwner = directory.decides();
-    return attempt.get().recover(e -> e instanceof Unavailable && wasOwner && !directory.decides()
-        ? orAtNextOwner(attempt) : Future.failedFuture(e));
+  /** As above, for the host's own program: that needs the object, whichever attempt has made it. */
+  Future<Created> declare(String type, String name, DictValue options, EventLoop loop) {
+    return atAnyOwner(() -> createNow(type, Optional.of(name), options, loop), true);
+  }
+
+  /**
+   * Tries again at the next owner if this host is deposed meanwhile.
+   *
+   * @param mayRunTwice whether also an attempt is repeated that may have run
+   */
+  private Future<Created> atAnyOwner(Supplier<Future<Created>> attempt, boolean mayRunTwice) {
+    BooleanSupplier isDeposed = directory.deposal();
+    return attempt.get().recover(first -> {
+      boolean mayHaveRun = first instanceof Unknown;
+      return !isDeposed.getAsBoolean() || !(mayHaveRun ? mayRunTwice : first instanceof Unavailable)
+          ? Future.failedFuture(first)
+          : atAnyOwner(attempt, mayRunTwice).recover(next -> Future.failedFuture(mayHaveRun ? first : next));
+    });
   }
 
   private Future<Created> createNow(String type, Optional<String> name, DictValue options, EventLoop loop) {
@@ -327,7 +341,7 @@ final class HostService implements HostOperations {
 
   @Override
   public Future<Created> find(String name) {
-    return orAtNextOwner(() -> findNow(name));
+    return atAnyOwner(() -> findNow(name), false);
   }
 
   private Future<Created> findNow(String name) {

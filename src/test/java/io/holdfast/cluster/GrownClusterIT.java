@@ -186,7 +186,24 @@ class GrownClusterIT {
       assertThat(client.failures()).isEmpty();
       assertThat(client.mistakes()).isEmpty();
     }
-    assertThat(cluster.hosts().get(0).log().lines()).filteredOn(line -> line.contains("different clusters"))
-        .hasSizeLessThan(2);
+  }
+
+  @LongTest
+  @Test
+  void twoClustersThatMeetWhileTheyServeKeepTheirOwnObjectsAndWarnOnce() throws Exception {
+    HostProcess first = cluster.add(1, "--expect", "1").get(0).host();
+    HostProcess second = cluster.add(1, "--expect", "1").get(0).host(); // only this one knows the other's address
+    second.start().awaitReady();
+    second.signal("STOP");
+    first.start().awaitReady();
+    second.signal("CONT");
+    for (HostProcess host : cluster.hosts()) {
+      host.await("the warning", line -> line.contains("different clusters"));
+    }
+    Calls.await(vertx.timer(1_500), "three more greetings");
+    for (HostProcess host : cluster.hosts()) {
+      assertThat(Calls.await(cluster.connect(vertx, host).counter("own").add(1), "a change")).isEqualTo(1);
+      assertThat(host.log()).containsOnlyOnce("different clusters");
+    }
   }
 }

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 @LongTest
 class DeposedOwnerTest {
   @Test
-  void objectsThatAnotherHostHasAskedForAreMadeWhenTheSameHostIsElectedAgain() {
+  void objectsThatWereAskedForAtAnyHostAreMadeWhenTheSameHostIsElectedAgain() {
     try (LocalCluster cluster = new LocalCluster()) {
       Host owner = cluster.voter(new HostOptions().setExpectedVoters(1));
       Host second = cluster.voter(new HostOptions());
       Host other = cluster.host(new HostOptions());
       await(other.create("counter", "stored", DictValue.of()), "an object");
       List<Future<?>> made = new CopyOnWriteArrayList<>();
-      long clients = other.vertx().setPeriodic(50, next ->
-          made.add(other.create("counter", "counter-" + made.size(), DictValue.of())));
+      long clients = other.vertx().setPeriodic(50, next -> List.of(owner, other).forEach(host ->
+          made.add(host.create("counter", "counter-" + made.size(), DictValue.of()))));
       await(second.stop(), "the loss of the majority");
       await(LocalCluster.until(other.vertx(), "it is deposed", Duration.ofSeconds(60), () -> !owner.has("stored")),
           "the end of its term");
