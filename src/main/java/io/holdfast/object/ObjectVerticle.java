@@ -62,8 +62,9 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   private final CloseFuture resources = new CloseFuture(); // what the object opened, such as a server
   private ContextInternal context;
   private MessageConsumer<JsonObject> consumer;
-  private List<QuotaAccount> accounts = List.of(); // guarded by this, as is hasBegun
-  private boolean hasBegun;
+  private volatile List<QuotaAccount> accounts = List.of();
+  private List<QuotaAccount> counted = accounts; // on the context only
+  private volatile boolean hasBegun;
   private int turns; // on the context only
   private ObjectClient client; // likewise; null for nearly all objects
 
@@ -126,22 +127,26 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   private void firstTurn() {
     runtime.begin();
-    List<QuotaAccount> first;
-    synchronized (this) {
-      hasBegun = true;
-      first = accounts;
-    }
-    if (!first.isEmpty()) {
-      runtime.countFor(first);
-    }
+    hasBegun = true;
+    count();
   }
 
   /** From now on its items and bytes count for these quotas. Callable from any thread, also before it begins. */
   public synchronized void countFor(List<QuotaAccount> quotas) {
-    if (hasBegun && !quotas.equals(accounts)) {
-      run(() -> runtime.countFor(quotas));
+    if (!quotas.equals(accounts)) {
+      accounts = quotas;
+      if (hasBegun) {
+        run(this::count);
+      }
     }
-    accounts = quotas;
+  }
+
+  private void count() {
+    List<QuotaAccount> now = accounts;
+    if (now != counted) {
+      counted = now;
+      runtime.countFor(now);
+    }
   }
 
   @Override
@@ -220,6 +225,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   }
 
   private void turn(Call call) {
+    count(); // a call from this event loop overtakes the task that brings new quotas
     meter.called(call.operation());
     if ((++turns & TIMED_OF - 1) != 0) {
       runtime.call(call);

@@ -101,6 +101,20 @@ class QuotaTest {
     assertThat(use().bytes().used()).isGreaterThan(1_000_000);
   }
 
+  /** Many rounds, because only few calls find the object's event loop still busy with the one before. */
+  @Test
+  void aNewQuotaHoldsForTheVeryNextCall() {
+    start();
+    for (int round = 0; round < 500; round++) {
+      SharedList<String> log = objects.list("log", String.class);
+      log.append("a").await();
+      host.setLimits(new HostOptions().setQuotas(List.of(Quota.ofNames("log").setItems(1))));
+      assertRefused(log.append("b"), "1 of 1 items");
+      host.setLimits(new HostOptions());
+      objects.drop("log").await();
+    }
+  }
+
   @Test
   void aNewQuotaCountsWhatIsThereAndTakesNothingAway() {
     start();
