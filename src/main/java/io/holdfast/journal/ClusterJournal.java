@@ -458,7 +458,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   public Future<JournalCopy> copy() {
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
-        : JournalCopy.of(options.getDirectory(), owner.queue(), () -> stored, patient, snapshotter);
+        : owner.confirmRead().compose(owns ->
+            JournalCopy.of(options.getDirectory(), owner.queue(), () -> stored, patient, snapshotter));
   }
 
   // ---------------------------------------------------------------- the voters
@@ -647,8 +648,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   public Future<Void> handOver(String voter) {
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
-        : (room.forEntries() ? owner.queue().barrier() : Future.<Void>succeededFuture())
-            .compose(stored -> transfer(voter))
+        : owner.queue().barrier().compose(stored -> transfer(voter))
             .recover(e -> isLeader() ? Future.failedFuture(e)
                 : awaitNext(voter, System.nanoTime() + LONGEST_MOVE_MS * 1_000_000));
   }

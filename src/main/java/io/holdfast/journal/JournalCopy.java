@@ -57,7 +57,7 @@ public final class JournalCopy implements Closeable {
   }
 
   /**
-   * Copies what a journal has stored, everything included that was appended before.
+   * Copies what a journal has stored, everything included that was appended before and finds room on the disk.
    *
    * @param queue the records that wait for the disk
    * @param last the last entry that is known to be stored

@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,18 +32,21 @@ final class RecordQueue {
     void submit(Batch batch);
   }
 
+  /** What a record does while the disk has no room. */
+  private enum WhenFull { WAITS, OVERTAKES, GIVES_UP }
+
   /** A waiting record, or a part of one, and the task that answers its caller. */
   private static final class Pending implements Runnable {
     private final byte[] record;
     private final Promise<Void> kept = Promise.promise();
     private final ReplyContext context;
-    private final boolean overtakes; // it need not wait for records before it that find no room
+    private final WhenFull whenFull;
     private HoldfastException failure; // null unless storing it failed; set before the task runs
 
-    private Pending(byte[] record, ReplyContext context, boolean overtakes) {
+    private Pending(byte[] record, ReplyContext context, WhenFull whenFull) {
       this.record = record;
       this.context = context;
-      this.overtakes = overtakes;
+      this.whenFull = whenFull;
     }
 
     @Override
@@ -148,27 +150,28 @@ final class RecordQueue {
   }
 
   Future<Void> append(byte[] record, ReplyContext context) {
-    return append(record, context, false);
+    return append(record, context, WhenFull.WAITS);
   }
 
-  private Future<Void> append(byte[] record, ReplyContext context, boolean overtakes) {
+  private Future<Void> append(byte[] record, ReplyContext context, WhenFull whenFull) {
     List<byte[]> parts = List.of();
     byte[] last = record;
     if (record.length > Entry.MOST_BYTES) {
       parts = Entry.parts(record, Entry.MOST_BYTES);
       last = parts.remove(parts.size() - 1);
     }
-    Pending pending = new Pending(last, context, overtakes);
+    Pending pending = new Pending(last, context, whenFull);
     boolean ask;
     synchronized (this) {
       if (failed != null) {
         return Future.failedFuture(new Unavailable(failed));
       }
       for (byte[] part : parts) {
-        add(new Pending(part, Runnable::run, false));
+        add(new Pending(part, Runnable::run, WhenFull.WAITS));
       }
       add(pending);
-      ask = !draining && onItsWay == null && (!noRoom || overtakes) && !asking.contains(Thread.currentThread());
+      ask = !draining && onItsWay == null && (!noRoom || whenFull != WhenFull.WAITS)
+          && !asking.contains(Thread.currentThread());
       if (ask) {
         asking.add(Thread.currentThread());
       }
@@ -234,14 +237,14 @@ final class RecordQueue {
     }
   }
 
-  /** Waits for everything that has been appended. */
+  /** Waits for everything that has been appended, but not for records that find no room: that may take for ever. */
   Future<Void> barrier() {
-    return append(NOTHING, Runnable::run);
+    return append(NOTHING, Runnable::run, WhenFull.GIVES_UP);
   }
 
   /** Waits for an entry, but not for records that find no room on the disk: an empty one nearly always does. */
   Future<Void> confirm() {
-    return append(NOTHING, Runnable::run, true);
+    return append(NOTHING, Runnable::run, WhenFull.OVERTAKES);
   }
 
   /** Continues when the disk has room again. Called regularly. */
@@ -277,27 +280,32 @@ final class RecordQueue {
   /** Returns the next entry; null if there is nothing to write now. */
   private Batch nextToGo() {
     boolean full = !room.forEntries();
+    List<Pending> barriers;
+    Batch next;
     synchronized (this) {
       draining = false;
-      Batch next = failed != null || waiting.isEmpty() ? null : full ? overtaking() : next();
+      barriers = full ? take(WhenFull.GIVES_UP) : List.of();
+      next = failed != null || waiting.isEmpty() ? null : full ? overtaking() : next();
       noRoom = full && !waiting.isEmpty();
-      if (next == null) {
-        return null;
+      if (next != null) {
+        onItsWay = next;
+        amidRecord = next.endsAmidRecord();
+        room.taken(next.bytes);
       }
-      onItsWay = next;
-      amidRecord = next.endsAmidRecord();
-      room.taken(onItsWay.bytes);
-      return onItsWay;
     }
+    answer(barriers, null);
+    return next;
   }
 
   private Batch overtaking() {
-    List<Pending> empty = amidRecord ? List.of() : waiting.stream().filter(each -> each.overtakes).toList();
-    if (empty.isEmpty()) {
-      return null;
-    }
-    waiting.removeAll(Set.copyOf(empty));
-    return new Batch(empty, 0);
+    List<Pending> empty = amidRecord ? List.of() : take(WhenFull.OVERTAKES);
+    return empty.isEmpty() ? null : new Batch(empty, 0);
+  }
+
+  private List<Pending> take(WhenFull kind) {
+    List<Pending> taken = waiting.stream().filter(each -> each.whenFull == kind).toList();
+    waiting.removeIf(each -> each.whenFull == kind);
+    return taken;
   }
 
   private Batch next() {

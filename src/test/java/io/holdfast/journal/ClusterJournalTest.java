@@ -62,15 +62,15 @@ class ClusterJournalTest {
     private final MemoryReplica replica = new MemoryReplica();
     private final Path disk;
     private final ClusterJournal journal;
-    private volatile boolean measures = true; // whether it knows how much room its disk has
+    private volatile long believedRoom = -1; // what it takes for the room on its disk; negative for the truth
 
     Voter(Path disk) {
       this.disk = disk;
       JournalOptions options = new JournalOptions(disk.resolve("journal")).setReserveBytes(1_000)
           .setSnapshotBytes(snapshotBytes);
       journal = ClusterJournal.open(options, new DiskJournal.Surroundings(
-          System::currentTimeMillis, () -> measures ? disk.toFile().getUsableSpace() : Long.MAX_VALUE, Runnable::run,
-          progress -> { }), "127.0.0.1", identity);
+          System::currentTimeMillis, () -> believedRoom < 0 ? disk.toFile().getUsableSpace() : believedRoom,
+          Runnable::run, progress -> { }), "127.0.0.1", identity);
       await(journal.start(replica), "a start");
       voters.add(this);
     }
@@ -252,9 +252,25 @@ class ClusterJournalTest {
   }
 
   @Test
+  void anOwnerHandsOverThoughItsDiskFillsUpAtThatMoment() throws Exception {
+    start(3);
+    Voter owner = owner();
+    Voter next = voters.get((voters.indexOf(owner) + 1) % 3);
+    long term = owner.journal.endLease();
+    voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
+    Journal journal = owner.journal.current();
+    for (int i = 1; i <= 10; i++) { // the owner has measured the room before these, and measures again amid them
+      journal.append(Records.said("ann", 1, i, "w".repeat(2_000_000)), Runnable::run);
+    }
+    owner.believedRoom = 0;
+    await(owner.journal.handOver(next.journal.id()), "a hand-over");
+    await("the next owner", next::owns);
+  }
+
+  @Test
   void anOwnerWhoseDiskFailsIsReplaced() throws Exception {
     Voter small = ownerWithSmallDisk();
-    small.measures = false;
+    small.believedRoom = Long.MAX_VALUE;
     Path filler = fill(small.disk);
     Future<Void> lost = small.journal.current().append(Records.said("ann", 1, said + 1, "w".repeat(500_000)),
         Runnable::run);

@@ -8,6 +8,7 @@ import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -227,6 +228,22 @@ class DiskJournalTest extends JournalOnDisk {
     MemoryReplica back = new MemoryReplica();
     start(back);
     assertThat(back.diaries.get(1L).said).containsExactly("ann 1", "ann 2", "ann 3", "late");
+  }
+
+  @Test
+  void aBackupOfAFullDiskHasWhatWasAcknowledged() throws IOException {
+    DiskJournal journal = start(new MemoryReplica());
+    fill(journal, new MemoryReplica(), "ann", 1, 3);
+    room.set(0);
+    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    append(journal, Records.said("ann", 1, 4, "finds no room"));
+    try (JournalCopy copy = await(journal.copy(), "the backup")) {
+      StringBuilder all = new StringBuilder();
+      while (all.length() < copy.parts().stream().mapToLong(JournalCopy.Part::bytes).sum()) {
+        all.append(new String(await(copy.read(all.length()), "a piece"), StandardCharsets.ISO_8859_1));
+      }
+      assertThat(all).contains(said("ann", 3)).doesNotContain("finds no room");
+    }
   }
 
   @Test

@@ -104,6 +104,23 @@ class RecordQueueTest {
   }
 
   @Test
+  void aBarrierWaitsForWhatFindsRoomAndForNothingElse() {
+    Future<Void> fits = append();
+    Future<Void> change = append();
+    Future<Void> barrier = log.barrier();
+    setRoom(10);
+    assertThat(barrier.isComplete()).isFalse();
+    submitted.get(0).kept();
+    assertThat(List.of(fits, barrier, log.barrier())).allMatch(Future::succeeded);
+    assertThat(submitted).as("a barrier takes no room").hasSize(1);
+    assertThat(change.isComplete()).isFalse();
+    setRoom(1_000);
+    log.goOn();
+    submitted.get(1).kept();
+    assertThat(change.succeeded()).isTrue();
+  }
+
+  @Test
   void nothingComesBetweenThePartsOfARecord() {
     Future<Void> large = log.append(new byte[Entry.MOST_BYTES + 1], Runnable::run);
     setRoom(10);
