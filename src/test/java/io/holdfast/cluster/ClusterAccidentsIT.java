@@ -33,11 +33,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accidents that the random faults of {@code ClusterFaultsIT} bring about only by chance, one by one. */
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(HostLogs.class)
 class ClusterAccidentsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
   private static final long PAUSE_MS = 1_500;

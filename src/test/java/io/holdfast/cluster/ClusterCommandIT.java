@@ -22,10 +22,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast cluster} with real hosts. */
 @LongTest
+@ExtendWith(HostLogs.class)
 class ClusterCommandIT {
   private static final long DEADLINE_S = 60;
 

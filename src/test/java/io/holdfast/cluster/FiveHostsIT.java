@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * single round restarts the owner alone, which has to hand over.
  */
 @LongTest
+@ExtendWith(HostLogs.class)
 class FiveHostsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 1);
 

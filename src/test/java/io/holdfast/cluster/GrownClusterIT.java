@@ -22,9 +22,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
+@ExtendWith(HostLogs.class)
 class GrownClusterIT {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
   private static final int DECLARED = 100;

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -17,6 +19,8 @@ import java.util.function.Predicate;
 public final class HostProcess {
   /** The key of all clients. */
   public static final String KEY = "the key of a cluster of tests";
+  /** For {@link HostLogs}. */
+  static final Set<HostProcess> STARTED = new CopyOnWriteArraySet<>();
   private static final long START_S = 120;
   private static final long STOP_S = 60;
   private static final String READY = "READY ";
@@ -70,6 +74,7 @@ public final class HostProcess {
       start = said.size();
     }
     process = builder.start();
+    STARTED.add(this);
     BufferedReader lines = process.inputReader();
     Thread reader = new Thread(() -> read(lines), "output of " + directory.getFileName());
     reader.setDaemon(true);

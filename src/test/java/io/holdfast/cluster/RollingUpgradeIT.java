@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is this one with a later protocol, and with a counter whose {@code set} writes a fact that this version cannot read.
  */
 @LongTest
+@ExtendWith(HostLogs.class)
 class RollingUpgradeIT {
   @TempDir
   private Path directory;

@@ -31,11 +31,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts of one cluster, each a process, that are killed, paused and stopped while clients use them. */
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(HostLogs.class)
 class ThreeHostsIT {
   /** An election takes 1 to 2 s. This allows for machines that are busy with other tests. */
   private static final long LONGEST_CHANGE_MS = 15_000;

@@ -1,0 +1,18 @@
+package io.holdfast.cluster;
+
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestWatcher;
+
+/** Prints what the hosts of a class of tests have said when a test fails. A timeout alone does not name its cause. */
+final class HostLogs implements TestWatcher, AfterAllCallback {
+  @Override
+  public void testFailed(ExtensionContext test, Throwable cause) {
+    HostProcess.STARTED.forEach(host -> System.out.println(host.log()));
+  }
+
+  @Override
+  public void afterAll(ExtensionContext tests) {
+    HostProcess.STARTED.clear();
+  }
+}
