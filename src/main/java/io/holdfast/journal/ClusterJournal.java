@@ -303,6 +303,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
 
     @Override
     public void failed(Throwable why) {
+      transport.failWaiting();
       if (hasFailed.getAndSet(true)) {
         return;
       }
@@ -524,6 +525,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     CacheEviction.stop(server);
     requireSuccess(server.groupManagement(GroupManagementRequest.newRemove(self, server.getId(),
         requests.incrementAndGet(), group, false, false)));
+    transport.failWaiting();
     CompletableFuture.runAsync(() -> { }, forgetter).join(); // so that nothing is forgotten which is read after this
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
@@ -35,6 +36,7 @@ final class VoterListener {
   private final Responder responder;
   private final ServerSocketChannel socket;
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
+  private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
 
   /** Listens at any free port of this address. */
   VoterListener(String host, SSLContext tls, LongSupplier nanos, Responder responder) throws IOException {
@@ -79,6 +81,7 @@ final class VoterListener {
   }
 
   private void answer(VoterConnection connection, VoterFrame request) throws IOException, InterruptedException {
+    long began = epoch.get();
     CompletableFuture<? extends MessageLite> reply;
     try {
       reply = responder.answer(request);
@@ -93,9 +96,18 @@ final class VoterListener {
         connection.write(FrameKind.FAILURE, String.valueOf(e.getCause()).getBytes(StandardCharsets.UTF_8));
         return;
       } catch (TimeoutException notYet) {
-        connection.write(FrameKind.BUSY, new byte[0]);
+        if (epoch.get() == began) {
+          connection.write(FrameKind.BUSY, new byte[0]);
+        } else {
+          reply = CompletableFuture.failedFuture(new IOException("the log has failed or was closed; send again"));
+        }
       }
     }
+  }
+
+  /** Fails the requests that wait now. Their senders would wait for as long as this voter says that it is busy. */
+  void failWaiting() {
+    epoch.incrementAndGet();
   }
 
   private void end(VoterConnection connection) {

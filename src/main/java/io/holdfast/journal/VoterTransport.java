@@ -185,6 +185,14 @@ final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   // ---------------------------------------------------------------- requests of the others
 
+  /** The log has failed or was closed. Ratis then never answers some entries that were on their way to the disk. */
+  void failWaiting() {
+    VoterListener started = listener;
+    if (started != null) {
+      started.failWaiting();
+    }
+  }
+
   private CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException {
     switch (request.kind()) {
       case ENTRIES -> {

@@ -119,6 +119,14 @@ class VoterConnectionTest {
   }
 
   @Test
+  void aRequestThatALogHasLostFailsAndTheNextOneMayWaitAgain() throws IOException {
+    disk = CompletableFuture::new;
+    client.whenBusy(listener::failWaiting);
+    assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("the log has failed or was closed");
+    aVoterWithASlowDiskSaysThatItLives();
+  }
+
+  @Test
   void aFailureReachesTheSender() {
     disk = () -> CompletableFuture.failedFuture(new IOException("no space left"));
     assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("no space left");
