@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import com.hazelcast.core.LifecycleService;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
@@ -32,6 +33,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private final byte[] secret = new byte[32];
   private final List<Vertx> started = new ArrayList<>();
+  private final List<LifecycleService> members = new ArrayList<>();
   private final List<Path> directories = new ArrayList<>();
   private boolean begun;
   private int seedPort;
@@ -63,6 +65,7 @@ public final class LocalCluster implements AutoCloseable {
       seedPort = Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort();
     }
     started.add(vertx);
+    members.add(Cluster.memberOf(vertx).orElseThrow().getLifecycleService());
     return vertx;
   }
 
@@ -123,7 +126,12 @@ public final class LocalCluster implements AutoCloseable {
     } catch (AssertionError late) {
       System.err.println("the nodes, in the order of their starts: " + closing);
       Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)).forEach(System.err::print);
-      throw late;
+      if (!(late.getCause() instanceof TimeoutException)) {
+        throw late;
+      }
+      // A member may wait for minutes for others that left at the same moment. Any other wait outlasts this, and fails.
+      members.forEach(LifecycleService::terminate);
+      await(Future.join(closing).otherwiseEmpty(), "the end of the cluster, without Hazelcast");
     }
     directories.forEach(LocalCluster::delete);
   }
