@@ -2,7 +2,6 @@ package io.holdfast.http;
 
 import static io.holdfast.http.Program.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.http.Program.Answer;
 import io.holdfast.host.FrameMemory;
@@ -90,13 +89,13 @@ class HttpLimitsTest extends HttpHost {
   }
 
   @Test
-  void connectionsOfStrangers() {
+  void connectionsOfStrangers() throws IOException {
     List<Program> strangers = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       strangers.add(stranger());
       assertThat(strangers.get(i).get("/health/live").status()).isEqualTo(200);
     }
-    assertThatThrownBy(() -> stranger().get("/health/live")).hasMessageContaining("closed");
+    assertClosesTheNextConnection(http());
     strangers.get(0).signedIn().get("/api/objects");
     assertThat(stranger().get("/health/live").status()).as("one of them is known now").isEqualTo(200);
   }
@@ -105,20 +104,14 @@ class HttpLimitsTest extends HttpHost {
   void connections() throws IOException {
     HttpEntrance small = entrance(super.options().setConnections(1));
     stranger(small).get("/health/live");
-    try (Socket another = new Socket("127.0.0.1", small.port())) {
-      another.setSoTimeout(10_000);
-      assertThat(another.getInputStream().read()).as("the host closes the connection").isEqualTo(-1);
-    }
+    assertClosesTheNextConnection(small);
   }
 
   @Test
   void theTimeOfAStranger() throws IOException {
     HttpOptions options = super.options();
     options.strangerMs = 1;
-    try (Socket silent = new Socket("127.0.0.1", entrance(options).port())) {
-      silent.setSoTimeout(10_000);
-      assertThat(silent.getInputStream().read()).as("the host closes the connection").isEqualTo(-1);
-    }
+    assertClosesTheNextConnection(entrance(options));
   }
 
   @Test
@@ -139,5 +132,13 @@ class HttpLimitsTest extends HttpHost {
     Answer answer = stranger(entrance(options)).prove(KEY, NOTHING);
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.message()).contains("too many people");
+  }
+
+  /** With a plain socket: the HTTP client of Vert.x may wait for ever if a connection closes as its request begins. */
+  private static void assertClosesTheNextConnection(HttpEntrance entrance) throws IOException {
+    try (Socket silent = new Socket("127.0.0.1", entrance.port())) {
+      silent.setSoTimeout(10_000);
+      assertThat(silent.getInputStream().read()).as("the host closes the connection").isEqualTo(-1);
+    }
   }
 }
