@@ -79,6 +79,12 @@ class ClusterJournalTest {
       return replica.owned && journal.current() != journal;
     }
 
+    boolean hasDiary() {
+      synchronized (replica) {
+        return owns() || replica.diaries.containsKey(1L);
+      }
+    }
+
     List<String> diary() {
       synchronized (replica) {
         Diary diary = replica.diaries.get(1L);
@@ -94,6 +100,8 @@ class ClusterJournalTest {
     List<String> ids = voters.stream().map(voter -> voter.journal.id()).toList();
     Future.all(voters.stream().map(voter -> voter.journal.begin("the cluster", ids)).toList());
     append(new Made("ann", 1, "diary", Records.made("ann", 1).options()));
+    // Ratis takes an empty log for a lost one, and does not count its vote.
+    await("an entry in each log", () -> voters.stream().allMatch(Voter::hasDiary));
   }
 
   /** A disk of its own, which a test can fill. */
@@ -205,6 +213,23 @@ class ClusterJournalTest {
     await(other.journal.close(), "the end of the other copy");
     say(1); // which takes two voters
     awaitCopy(small);
+  }
+
+  /** A voter that catches up gets many entries in one request, and Ratis forgets those before the one that fails. */
+  @Test
+  void aVoterWhoseDiskFailsAmidARequestGetsEntriesAgain() throws Exception {
+    Voter away = new Voter(smallDisk());
+    start(3);
+    voters.remove(away);
+    await(away.journal.close(), "the end of a voter");
+    say(MANY);
+    Path some = Files.write(away.disk.resolve("some"), new byte[300_000]); // enough to start, but not to catch up
+    Path filler = fill(away.disk);
+    Files.delete(some);
+    Voter back = new Voter(away.disk);
+    await("the problem", () -> back.journal.problem().filter(why -> why.contains("failed")).isPresent());
+    Files.delete(filler);
+    awaitCopy(back);
   }
 
   @Test
