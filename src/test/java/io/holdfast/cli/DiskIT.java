@@ -136,7 +136,7 @@ class DiskIT {
   }
 
   @Test
-  void withoutAByteOfFreeSpaceNewClientsCanRead() throws Exception {
+  void withoutAByteOfFreeSpaceNewClientsCanReadAndMakeBackups() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES);
         HoldfastProcess host = serve(disk.path().resolve("data"))) {
       String address = host.awaitBridge();
@@ -159,6 +159,10 @@ class DiskIT {
       assertThat(refused).isInstanceOf(Unavailable.class).hasMessageContaining("0.0 MiB free");
       SharedDict<String, String> later = connect(address);
       assertThat(await(later.get("key"))).isEqualTo("value");
+      HoldfastProcess.Ended exported = CommandRun.run(directory, Map.of("HOLDFAST_AUTHKEY", KEY), "journal", "export",
+          "--at", address, "backup");
+      assertThat(exported.code()).as("%s", exported).isZero();
+      assertThat(directory.resolve("backup")).content().contains("\"key\"", "\"value\"");
     }
   }
 
