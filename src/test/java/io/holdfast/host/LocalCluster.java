@@ -1,6 +1,6 @@
 package io.holdfast.host;
 
-import com.hazelcast.core.LifecycleService;
+import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
@@ -33,7 +33,6 @@ public final class LocalCluster implements AutoCloseable {
 
   private final byte[] secret = new byte[32];
   private final List<Vertx> started = new ArrayList<>();
-  private final List<LifecycleService> members = new ArrayList<>();
   private final List<Path> directories = new ArrayList<>();
   private boolean begun;
   private int seedPort;
@@ -65,7 +64,6 @@ public final class LocalCluster implements AutoCloseable {
       seedPort = Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort();
     }
     started.add(vertx);
-    members.add(Cluster.memberOf(vertx).orElseThrow().getLifecycleService());
     return vertx;
   }
 
@@ -119,6 +117,7 @@ public final class LocalCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    List<HazelcastInstance> members = started.stream().flatMap(vertx -> Cluster.memberOf(vertx).stream()).toList();
     List<Future<Void>> closing = started.stream().map(Vertx::close).toList();
     // Hazelcast waits for members that were killed or paused, several times in a row.
     try {
@@ -130,7 +129,7 @@ public final class LocalCluster implements AutoCloseable {
         throw late;
       }
       // A member may wait for minutes for others that left at the same moment. Any other wait outlasts this, and fails.
-      members.forEach(LifecycleService::terminate);
+      members.forEach(member -> member.getLifecycleService().terminate());
       await(Future.join(closing).otherwiseEmpty(), "the end of the cluster, without Hazelcast");
     }
     directories.forEach(LocalCluster::delete);
