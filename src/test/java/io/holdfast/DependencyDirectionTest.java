@@ -24,6 +24,7 @@ class DependencyDirectionTest {
         .layer("wire").definedBy("io.holdfast.wire..")
         .layer("host").definedBy("io.holdfast.host..")
         .layer("access").definedBy("io.holdfast.access..")
+        .layer("actor").definedBy("io.holdfast.actor..")
         .layer("types").definedBy("io.holdfast.types..")
         .layer("object").definedBy("io.holdfast.object..")
         .layer("overview").definedBy("io.holdfast.overview..")
@@ -48,11 +49,13 @@ class DependencyDirectionTest {
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "http", "bridge", "host")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "host")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "demo", "python", "client", "host")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client",
-            "host", "types")
-        .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "http", "client", "host", "types", "object")
-        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "demo", "host", "object")
+            "host", "actor", "types")
+        .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "http", "client", "host", "actor", "types",
+            "object")
+        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "demo", "host", "actor", "object")
         .check(classes);
   }
 }

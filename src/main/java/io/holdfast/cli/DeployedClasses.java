@@ -1,5 +1,7 @@
 package io.holdfast.cli;
 
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
@@ -14,11 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the classes of {@code --deploy} on the {@code --classpath}. Only whoever starts the host can name a class;
- * clients cannot.
+ * Finds the classes of {@code --deploy} and {@code --actors} on the {@code --classpath}. Only whoever starts the host
+ * can name a class; clients cannot.
  */
 final class DeployedClasses {
   private final ClassLoader loader;
@@ -46,13 +49,9 @@ final class DeployedClasses {
 
   /** The type of the class: as declared for a {@link SharedObject}; else its public methods are the operations. */
   ObjectType type(Declaration declaration) {
-    String name = declaration.kind();
-    Class<?> found;
-    try {
-      found = Class.forName(name, true, loader);
-    } catch (ClassNotFoundException | LinkageError e) {
-      throw declaration.refused("cannot load the class (" + HoldfastCommand.oneLine(e.toString())
-          + "); give the full name of a class on the --classpath (" + where + ")");
+    Class<?> found = load(declaration.kind(), declaration::refused);
+    if (Actor.class.isAssignableFrom(found)) {
+      throw declaration.refused("the class is an actor; give it with --actors");
     }
     if (found.isInterface() || found.isEnum() || Modifier.isAbstract(found.getModifiers())) {
       throw declaration.refused("the class cannot be shared: it is abstract, an interface or an enum; give a class "
@@ -65,6 +64,32 @@ final class DeployedClasses {
       return ObjectType.ofPlainClass(typeName(found), found, Set.of());
     } catch (IllegalArgumentException | LinkageError e) {
       throw declaration.refused("the class cannot be shared: " + e.getMessage());
+    }
+  }
+
+  /** The actors so far, and those of one more class. */
+  @SuppressWarnings("unchecked") // checked here
+  Actors actors(Actors before, String name, String source) {
+    Function<String, UsageException> refused = why -> UsageException.unusable(source, name, why);
+    Class<?> found = load(name, refused);
+    if (!Actor.class.isAssignableFrom(found)) {
+      throw refused.apply("the class does not extend " + Actor.class.getName() + "; give other classes with --deploy");
+    }
+    try {
+      Actors all = before.and((Class<? extends Actor<?>>) found);
+      all.types();
+      return all;
+    } catch (IllegalArgumentException | LinkageError e) {
+      throw refused.apply(e.getMessage());
+    }
+  }
+
+  private Class<?> load(String name, Function<String, UsageException> refused) {
+    try {
+      return Class.forName(name, true, loader);
+    } catch (ClassNotFoundException | LinkageError e) {
+      throw refused.apply("cannot load the class (" + HoldfastCommand.oneLine(e.toString())
+          + "); give the full name of a class on the --classpath (" + where + ")");
     }
   }
 

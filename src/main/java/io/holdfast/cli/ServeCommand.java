@@ -82,8 +82,12 @@ final class ServeCommand implements CliCommand {
       description = "Create an object of your own class; repeatable. Options are the parameters of its constructor.")
   private List<String> deploy;
 
+  @Option(names = "--actors", paramLabel = "CLASS", split = ",",
+      description = "Run the actors of these classes of yours; repeatable. docs/actors.md shows how.")
+  private List<String> actors;
+
   @Option(names = "--classpath", paramLabel = "PATH",
-      description = "Jars and directories with the classes of --deploy.")
+      description = "Jars and directories with the classes of --deploy and --actors.")
   private List<String> classpath;
 
   @Option(names = "--cluster", paramLabel = "HOST:PORT", arity = "0..1", fallbackValue = "cluster.xml",
@@ -180,6 +184,7 @@ final class ServeCommand implements CliCommand {
     settings.override(Setting.IN_MEMORY, inMemory, "--in-memory");
     settings.override(Setting.DECLARE, declare, "--declare");
     settings.override(Setting.DEPLOY, deploy, "--deploy");
+    settings.override(Setting.ACTORS, actors, "--actors");
     settings.override(Setting.CLASSPATH, classpath, "--classpath");
     settings.override(Setting.CLUSTER, cluster, "--cluster");
     if (clusterHost != null) {

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
+import io.holdfast.actor.Actors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.TrialCreation;
 import io.holdfast.http.HttpOptions;
@@ -36,6 +37,7 @@ final class ServeInput {
   private final List<Template> templates = new ArrayList<>();
   private final List<ObjectType> builtIn = BuiltInTypes.all();
   private final Map<String, ObjectType> typesByName = new TreeMap<>();
+  private Actors actors = Actors.of();
   private Optional<ClusterSettings> cluster = Optional.empty();
   private Optional<UsersReload> users = Optional.empty();
 
@@ -114,8 +116,10 @@ final class ServeInput {
     attempt(() -> settings.listening(Setting.HTTP).ifPresent(this::requireSafeHttp));
     cluster = attempt(() -> ClusterSettings.of(settings, terminal));
     attempt(() -> Optional.of(new DeployedClasses(settings.texts(Setting.CLASSPATH),
-        settings.source(Setting.CLASSPATH), terminal))).ifPresent(classes ->
-            settings.texts(Setting.DEPLOY).forEach(text -> attempt(() -> deploy(text, classes))));
+        settings.source(Setting.CLASSPATH), terminal))).ifPresent(classes -> {
+          settings.texts(Setting.DEPLOY).forEach(text -> attempt(() -> deploy(text, classes)));
+          settings.texts(Setting.ACTORS).forEach(name -> attempt(() -> addActors(name.strip(), classes)));
+        });
     settings.texts(Setting.DECLARE).forEach(text -> attempt(() -> declare(text)));
     types().forEach(type -> typesByName.put(type.name(), type));
     requireTypesOfTemplates();
@@ -180,6 +184,15 @@ final class ServeInput {
     ObjectType type = classes.type(declaration);
     declared.put(declaration, Optional.of(type));
     templates.add(declaration.template(type.name()));
+  }
+
+  private void addActors(String name, DeployedClasses classes) {
+    actors = classes.actors(actors, name, settings.source(Setting.ACTORS));
+  }
+
+  /** The classes of actors. They have been checked. */
+  Actors actors() {
+    return actors;
   }
 
   private void declare(String text) {

@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
+import io.holdfast.actor.Actors;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
@@ -68,6 +69,7 @@ final class Server {
   private final Terminal terminal;
   private final List<ObjectType> types;
   private volatile Map<Declaration, Optional<ObjectType>> declared;
+  private final Actors actors;
   private final Path data;
   private final AuthKey key;
   private final List<Template> templates;
@@ -98,6 +100,7 @@ final class Server {
     logLevels.apply(settings.texts(Setting.LOG_LEVELS));
     types = input.types();
     declared = input.declared();
+    actors = input.actors();
     templates = input.templates();
     cluster = input.cluster();
     users = input.users();
@@ -167,6 +170,9 @@ final class Server {
     return openVertx()
         .compose(opened -> {
           vertx = opened;
+          return vertx.deployVerticle(actors); // first, so that no call finds the host without them
+        })
+        .compose(deployed -> {
           Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
               failure instanceof BadJournal
                   ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));

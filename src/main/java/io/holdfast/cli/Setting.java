@@ -48,8 +48,10 @@ enum Setting {
           + "object on each call."),
   DEPLOY("deploy", SettingKind.texts(), List.of(),
       "Objects of your own classes to create at the start: NAME=CLASS[,option=value…]."),
+  ACTORS("actors", SettingKind.texts(), List.of(),
+      "Your classes of actors, by their full names. Each needs a constructor without parameters."),
   CLASSPATH("classpath", SettingKind.texts(), List.of(),
-      "Jars and directories with the classes of deploy."),
+      "Jars and directories with the classes of deploy and actors."),
   CLUSTER("cluster.address", SettingKind.optionalText(), null,
       "This host's address in its cluster, HOST:PORT. Other hosts must be able to connect to it. Null: this host runs "
           + "alone."),

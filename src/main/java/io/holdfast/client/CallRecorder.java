@@ -5,17 +5,10 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.StringValue;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /** A proxy that records the calls of a batch instead of sending them. */
 class CallRecorder implements InvocationHandler {
@@ -59,19 +52,6 @@ class CallRecorder implements InvocationHandler {
 
   /** What the batch says of the call. @throws IllegalArgumentException if the batch cannot have it */
   DictValue call(OperationModel operation, Arguments arguments) {
-    return DictValue.of("op", operation.name(), "args", args(operation, arguments));
-  }
-
-  /** By position, or by name when one is left out. */
-  private static Value args(OperationModel operation, Arguments arguments) {
-    List<Value> list = new ArrayList<>(arguments.size());
-    Map<Value, Value> named = new LinkedHashMap<>();
-    for (int i = 0; i < arguments.size(); i++) {
-      if (arguments.value(i) != null) {
-        list.add(arguments.value(i));
-        named.put(new StringValue(operation.parameters().get(i).name()), arguments.value(i));
-      }
-    }
-    return list.size() == arguments.size() ? new ListValue(list) : new DictValue(named);
+    return DictValue.of("op", operation.name(), "args", operation.inOneValue(arguments));
   }
 }

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -198,6 +199,18 @@ public final class SharedObjects implements ProxiesWithOptions {
    */
   public <T> T existing(Class<T> view, String name, Type... valueTypes) {
     return view.cast(proxy(model(view, valueTypes), named(name)));
+  }
+
+  /**
+   * A typed proxy for the actor with this key. Its first call makes the actor.
+   *
+   * @param declaration the interface of the actor, which is marked {@link SharedType}
+   * @param key any text; with the type it may have 255 characters
+   * @throws BadArguments if the key is too long
+   */
+  public <T> T actor(Class<T> declaration, String key) {
+    String name = ActorNames.of(declaration, key);
+    return at(declaration, new RefValue(name, ActorNames.type(name), CallTarget.ANY));
   }
 
   private static String given(String name) {

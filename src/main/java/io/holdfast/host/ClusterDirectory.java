@@ -298,8 +298,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
         }));
   }
 
-  /** Whether this node knows all names, so that it can say that there is no object. */
-  private boolean knowsNames() {
+  @Override
+  public boolean knowsNames() {
     return decides() && (introduced.isComplete() || clock.nowMs() - beganMs > LATE_INTRODUCTIONS_MS);
   }
 

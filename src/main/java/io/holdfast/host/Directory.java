@@ -21,6 +21,11 @@ interface Directory {
   /** Whether this node is the owner. */
   boolean decides();
 
+  /** Whether this node knows all names, so that it can say that there is no object. */
+  default boolean knowsNames() {
+    return decides();
+  }
+
   /** Tells later whether this node, which is the owner now, has been deposed since. It may be the owner again then. */
   default BooleanSupplier deposal() {
     return () -> false;

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.ClusterJournal;
@@ -15,6 +16,8 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectsInUse;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.UnfitStates;
+import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.History;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
@@ -41,6 +44,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -87,6 +91,8 @@ public final class Host implements Shareable {
   private final HostService service;
   private final Directory directory;
   private final LocalObjects objects;
+  private final HostedActors actors;
+  private final Runnable stopWatchingClasses;
   private final SessionTable sessions;
   private final Metrics metrics;
   private final Router router;
@@ -124,18 +130,22 @@ public final class Host implements Shareable {
     this.types = types;
     ObjectsInUse inUse = new ObjectsInUse();
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(), sessions,
-        options.getLimits(), heap::isFull, metrics::meter, inUse, this::dropped, this::client);
-    objects = new LocalObjects(vertx, shared, options.getMaxObjects());
+        options.getLimits(), heap::isFull, metrics::meter, inUse, new UnfitStates(), this::dropped, this::client);
+    objects = new LocalObjects(vertx, shared, options.getMaxObjects(), this::countActors);
     objects.setQuotas(options.getQuotas());
+    actors = new HostedActors(vertx, shared, objects, directory);
+    stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
     StandIns standIns = new StandIns(objects, directory, Host::randomId, clock);
-    kept = new KeptState(types, shared, sessions, objects, standIns);
+    kept = new KeptState(types, shared, sessions, objects, standIns, actors);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
-    HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, sessions, rates,
-        () -> notReady().orElse(null));
-    service = new HostService(options, types, objects, directory, Host::randomId, standIns,
+    HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
+        rates, () -> notReady().orElse(null));
+    service = new HostService(options, types, objects, actors, directory, Host::randomId, standIns,
         () -> metrics.stats(directory.nodeId(), sessions.size()), overview, clock);
-    router = new Router(objects, directory, service, sessions);
-    address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly());
+    router = new Router(objects, actors, directory, service, sessions);
+    actors.connect(router, service);
+    address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
+        name -> objects.running(name) != null);
     sweep = vertx.setPeriodic(SessionTable.SWEEP_EVERY_MS, tick -> {
       sessions.sweep();
       rates.measure(clock.nowMs());
@@ -152,8 +162,14 @@ public final class Host implements Shareable {
         });
   }
 
+  private int countActors() {
+    return actors.size();
+  }
+
   private Future<?> collectGarbage() {
-    return relieve(false).timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> vertx.executeBlocking(() -> {
+    Future<?> unloaded = actors.leading().<Future<?>>map(ActorTable::unloadAll).orElse(Future.succeededFuture());
+    Future<?> relieved = Future.join(unloaded, relieve(false));
+    return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> vertx.executeBlocking(() -> {
       System.gc();
       return null;
     }, false)).onComplete(done -> {
@@ -234,6 +250,9 @@ public final class Host implements Shareable {
     if (directory instanceof ClusterDirectory cluster) {
       kept.tell(cluster);
       objects.serve(); // objects in memory; the owner has the others
+      if (!(journal instanceof ClusterJournal)) { // in a cluster without a log, it may come to decide all the same
+        actors.own(List.of());
+      }
       router.open();
       started = (journal instanceof ClusterJournal ? journal.start(kept) : Future.<Void>succeededFuture())
           .compose(running -> cluster.connect(router, objects, sessions, this::needed));
@@ -392,7 +411,18 @@ public final class Host implements Shareable {
   /** The types of which objects can be made here, by name. */
   @ApiStatus.Internal
   public List<TypeModel> types() {
-    return types.sorted().stream().map(ObjectType::model).toList();
+    return Stream.concat(types.sorted().stream().map(ObjectType::model), actorTypes().stream()).toList();
+  }
+
+  /** The types of actors whose classes are deployed here, by name. */
+  @ApiStatus.Internal
+  public List<TypeModel> actorTypes() {
+    return actors.classes().models();
+  }
+
+  /** The actors that run here, by type; none unless this host leads. */
+  public List<ActorUse> actors() {
+    return actors.leading().map(ActorTable::use).orElse(List.of());
   }
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
@@ -428,6 +458,7 @@ public final class Host implements Shareable {
     options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
         .setQueuedCalls(limits.getLimits().getQueuedCalls());
     objects.setQuotas(limits.getQuotas());
+    actors.leading().ifPresent(ActorTable::recount);
     objects.setMaxObjects(limits.getMaxObjects());
     sessions.setLimits(limits.getMaxSessions(), limits.getLongestLeaseMs());
   }
@@ -492,6 +523,8 @@ public final class Host implements Shareable {
     Map<String, Set<String>> references = new ConcurrentHashMap<>();
     return Future.join(objects.running().stream().map(object -> object.references()
         .onSuccess(names -> references.put(object.runtime().name(), names)).otherwiseEmpty()).toList())
+        .compose(ofObjects -> actors.leading().map(table -> table.references(references).mapEmpty())
+            .orElse(Future.succeededFuture()))
         .map(references);
   }
 
@@ -580,6 +613,7 @@ public final class Host implements Shareable {
     vertx.cancelTimer(sweep);
     vertx.cancelTimer(idleSweep);
     vertx.cancelTimer(sampling);
+    stopWatchingClasses.run();
     sessions.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
@@ -587,7 +621,7 @@ public final class Host implements Shareable {
     return handedOver.otherwiseEmpty().eventually(() -> { // without it, the others elect an owner
       router.close();
       return address.close();
-    }).eventually(() -> objects.end(reason)).eventually(journal::close)
+    }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
         .compose(ended -> directory.close())
         .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
   }

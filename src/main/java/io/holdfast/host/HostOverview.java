@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -16,6 +17,7 @@ import io.holdfast.overview.InUse;
 import io.holdfast.overview.NodeView;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.OverviewBuilder;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -53,12 +55,15 @@ final class HostOverview {
   private static final Pattern LOCAL = Pattern.compile(
       "(?:127\\.0\\.0\\.1|\\[?(?:::1|0:0:0:0:0:0:0:1)(?:%\\w+)?]?):(\\d+)");
   private static final String END = "overview.end";
+  private static final String CLASSES = "overview.classes";
   private static final RecordShape VIEWS = new RecordShape(NodeView.class);
   private static final RecordShape OVERVIEW = new RecordShape(Overview.class);
   /** In bytes of JSON. */
   private static final int LONGEST_OVERVIEW = 64 << 10;
   private static final long LONGEST_LAG_MS = 3_000;
   private static final long LONGEST_ANSWER_MS = 5_000;
+  /** The status of a cluster must come also when its leader hangs. */
+  private static final long LONGEST_STATUS_MS = 1_000;
   private static final int MOST_SHOWN = 12;
   /** To other hosts, whose messages have at most 16 MiB: each may take a kilobyte. */
   private static final int MOST_TOLD = 12_000;
@@ -69,6 +74,7 @@ final class HostOverview {
   private final Directory directory;
   private final ObjectsInUse inUse;
   private final LocalObjects objects;
+  private final HostedActors actors;
   private final SessionTable sessions;
   private final CallRates rates;
   private final Supplier<String> refusal;
@@ -78,7 +84,8 @@ final class HostOverview {
 
   /** @param refusal says why calls that write are refused now; null if they are not */
   HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
-      LocalObjects objects, SessionTable sessions, CallRates rates, Supplier<String> refusal) {
+      LocalObjects objects, HostedActors actors, SessionTable sessions, CallRates rates, Supplier<String> refusal) {
+    this.actors = actors;
     this.vertx = vertx;
     this.clock = clock;
     this.options = options;
@@ -89,6 +96,7 @@ final class HostOverview {
     this.rates = rates;
     this.refusal = refusal;
     directory.answer(VIEW, (from, arguments) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
+    directory.answer(CLASSES, (from, arguments) -> Future.succeededFuture(Value.from(actors.problems())));
     directory.answer(END, (from, arguments) -> endHere(text(arguments.get(0)), text(arguments.get(1)))
         .map(Value.none()));
   }
@@ -140,7 +148,8 @@ final class HostOverview {
         refused == null ? "" : refused);
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
-        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas());
+        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
+        actors.leading().map(ActorTable::use).orElse(List.of()), actors.problems());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
@@ -209,6 +218,17 @@ final class HostOverview {
       } while (most > 0 && ValueJson.toBytes(OVERVIEW.toValue(overview)).length > LONGEST_OVERVIEW);
       return overview;
     }));
+  }
+
+  /** Which objects the leader cannot run for want of the right class. None if it does not say. */
+  Future<List<String>> problemsOfClasses(Optional<String> leader) {
+    if (leader.isEmpty() || leader.get().equals(directory.nodeId())) {
+      return Future.succeededFuture(actors.problems());
+    }
+    Question question = new Question(CLASSES);
+    directory.forward(leader.get(), question);
+    return question.answer().map(said -> ((ListValue) said).items().stream().map(HostOverview::text).toList())
+        .timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
   }
 
   /** @param after the {@code next} of the page before; empty for the first page */

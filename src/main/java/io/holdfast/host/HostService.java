@@ -2,11 +2,13 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.journal.JournalRecord;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -31,6 +33,7 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +58,7 @@ final class HostService implements HostOperations {
   private final HostOptions settings;
   private final KnownTypes types;
   private final LocalObjects objects;
+  private final HostedActors actors;
   private final Directory directory;
   private final Supplier<String> ids;
   private final StandIns standIns;
@@ -69,18 +73,19 @@ final class HostService implements HostOperations {
    * @param ids makes unguessable ids
    * @param stats the metrics of this node
    */
-  HostService(HostOptions settings, KnownTypes types, LocalObjects objects, Directory directory, Supplier<String> ids,
-      StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
-    this(settings, types, objects, directory, ids, standIns,
+  HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors, Directory directory,
+      Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
+    this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(settings.getJournal(), ids, clock), stats, overview, false, Call.NO_DEADLINE, null);
   }
 
-  private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, Directory directory,
-      Supplier<String> ids, StandIns standIns, Backups backups, Supplier<Stats> stats, HostOverview overview,
-      boolean alone, long deadlineMs, String session) {
+  private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
+      Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Supplier<Stats> stats,
+      HostOverview overview, boolean alone, long deadlineMs, String session) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
+    this.actors = actors;
     this.directory = directory;
     this.ids = ids;
     this.standIns = standIns;
@@ -94,20 +99,20 @@ final class HostService implements HostOperations {
 
   /** The same operations for this host alone. */
   HostService alone() {
-    return new HostService(settings, types, objects, directory, ids, standIns, backups, stats, overview, true,
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, stats, overview, true,
         deadlineMs, session);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
-    return new HostService(settings, types, objects, directory, ids, standIns, backups, stats, overview,
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, stats, overview,
         alone, call.deadlineMs(), call.caller().session());
   }
 
   /** What objects of that type can do; null when the type is not known here. */
   TypeModel model(String type) {
     ObjectType known = types.find(type);
-    return known == null ? null : known.model();
+    return known == null ? actors.classes().model(type) : known.model();
   }
 
   /** As {@link KnownTypes#callsIn}. */
@@ -179,7 +184,13 @@ final class HostService implements HostOperations {
       if (!directory.decides() && (isOwners || settings.isCallsOnly() || known == null)) {
         return retry(TRIES, () -> createElsewhere(type, name, options, known));
       }
-      if (known == null) {
+      boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
+      boolean isReserved = isFree && name.isPresent() && actors.reserves(name.get());
+      if (isReserved && !type.equals(ActorNames.type(name.get()))) {
+        throw HostedActors.isReserved(name.get());
+      } else if (isReserved || isFree && known == null && actors.classes().model(type) != null) {
+        return Future.succeededFuture(HostedActors.created(type, name, CreateOptions.of(type, options).own()));
+      } else if (known == null) {
         CreateOptions wanted = CreateOptions.of(type, options);
         return retry(TRIES, () -> ofOtherType(type, name, wanted));
       }
@@ -242,6 +253,8 @@ final class HostService implements HostOperations {
       return Future.failedFuture(new BadArguments("'" + name
           + "' cannot be deployed here, because this node owns no objects; start its host "
           + "without callsOnly(), or deploy on another node"));
+    } else if (name != null && actors.reserves(name)) {
+      return Future.failedFuture(HostedActors.isReserved(name));
     }
     return Future.succeededFuture(name).map(Names::requireValid).compose(valid -> claim(name,
         () -> objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null),
@@ -353,10 +366,15 @@ final class HostService implements HostOperations {
 
   private Future<Created> findElsewhere(String name) {
     return objects.whenGone(name).compose(gone -> {
+      if (directory.decides() && actors.tableOf(name) != null) {
+        return Future.succeededFuture(HostedActors.found(name));
+      }
+      NoSuchObject unknownType = actors.unknownType(name);
       Optional<String> at = directory.placeOf(name);
       return at.isPresent() ? this.<Created>ask(at.get(), "find", name)
           .recover(e -> Future.failedFuture(e instanceof ObjectGone ? LocalObjects.gone(name) : e))
-          : directory.decides() ? Future.failedFuture(LoneDirectory.noSuchObject(name))
+          : directory.decides() ? Future.failedFuture(unknownType == null ? LoneDirectory.noSuchObject(name)
+              : unknownType)
           : alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner("find", name);
     });
   }
@@ -397,10 +415,21 @@ final class HostService implements HostOperations {
   private Page listHere(String prefix, String type, String after, int limit) {
     requireLimit(limit);
     String from = after.compareTo(prefix) > 0 ? after : prefix;
+    boolean inclusive = !from.equals(after);
+    Page ofObjects = page(objects.all().tailMap(from, inclusive).entrySet().iterator(),
+        object -> Names.isAnonymous(object.name) ? null : object.shown(), prefix, type, after, limit);
+    return actors.leading().map(table -> merge(List.of(ofObjects,
+        page(table.from(from, inclusive), actor -> actor, prefix, type, after, limit)), limit)).orElse(ofObjects);
+  }
+
+  /** @param shown gives null for what is not listed */
+  private <T> Page page(Iterator<Map.Entry<String, T>> names, Function<T, JournalRecord.Made> shown, String prefix,
+      String type, String after, int limit) {
     List<Listed> listed = new ArrayList<>();
     String last = after;
     int left = LONGEST_SCAN;
-    for (Map.Entry<String, LocalObject> one : objects.all().tailMap(from, !from.equals(after)).entrySet()) {
+    while (names.hasNext()) {
+      Map.Entry<String, T> one = names.next();
       String name = one.getKey();
       if (!name.startsWith(prefix)) {
         break;
@@ -409,7 +438,7 @@ final class HostService implements HostOperations {
         return new Page(listed, Optional.of(last));
       }
       last = name;
-      JournalRecord.Made object = name.startsWith(ANONYMOUS_PREFIX) ? null : one.getValue().shown();
+      JournalRecord.Made object = shown.apply(one.getValue());
       if (object != null && (type.isEmpty() || object.type().equals(type))) {
         listed.add(new Listed(name, object.type(), object.incarnation(), directory.nodeId()));
       }
@@ -432,8 +461,11 @@ final class HostService implements HostOperations {
     List<TypeInfo> own = types.sorted().stream().map(type -> new TypeInfo(type.name(), type.model().doc(),
         type.options().stream().map(o -> new TypeOption(o.name(), o.expects(), o.absent() == null)).toList(),
         type.model().operations().stream().map(OperationModel::name).sorted().toList())).toList();
-    return standIns.types().map(offered -> Stream.concat(own.stream(),
-        offered.stream().filter(type -> types.find(type.name()) == null))
+    List<TypeInfo> ofActors = actors.classes().models().stream().map(model -> new TypeInfo(model.name(),
+        ("Actors, called by the names " + model.name() + "/KEY. " + model.doc()).strip(), List.of(),
+        model.operations().stream().map(OperationModel::name).sorted().toList())).toList();
+    return standIns.types().map(offered -> Stream.concat(Stream.concat(own.stream(), ofActors.stream()),
+        offered.stream().filter(type -> model(type.name()) == null))
         .sorted(Comparator.comparing(TypeInfo::name)).toList());
   }
 
@@ -491,8 +523,12 @@ final class HostService implements HostOperations {
   public Future<ClusterStatus> clusterStatus() {
     ClusterControl cluster = cluster();
     Optional<String> owner = cluster.owner();
-    return alone || cluster.hasLog() || owner.isEmpty() ? Future.succeededFuture(cluster.status())
-        : ask(owner.get(), "cluster_status");
+    if (!alone && !cluster.hasLog() && owner.isPresent()) {
+      return ask(owner.get(), "cluster_status");
+    }
+    ClusterStatus status = cluster.status();
+    return overview.problemsOfClasses(owner).map(problems -> problems.isEmpty() ? status : new ClusterStatus(
+        status.hosts(), status.available(), status.spare(), status.summary() + " " + String.join(" ", problems)));
   }
 
   @Override

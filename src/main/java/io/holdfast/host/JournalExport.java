@@ -20,6 +20,7 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.StoppedJournal;
 import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.StoredRecord.KeptDrop;
+import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,8 +119,8 @@ public final class JournalExport {
       for (int place : places) {
         out.write(new ProgressLine(object.sessions().get(place), object.latest().get(place)));
       }
-      if (withSessions) {
-        for (int place : places) {
+      for (int place : places) { // without the answers to them, messages of actors would be delivered again
+        if (withSessions || object.sessions().get(place).session().equals(Caller.OF_MESSAGES)) {
           answers(object.sessions().get(place), object.answers());
         }
       }

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.BadExport;
@@ -22,6 +23,8 @@ import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.JournalRecord.Progress;
 import io.holdfast.journal.StoredRecord.Kept;
 import io.holdfast.journal.StoredRecord.KeptDrop;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
@@ -200,6 +203,9 @@ public final class JournalImport {
     Made made = next.made();
     try {
       Names.requireValid(made.object());
+      if (isActor(made)) {
+        ActorNames.key(made.object());
+      }
     } catch (BadArguments e) {
       throw in.bad(e.getMessage());
     }
@@ -231,8 +237,14 @@ public final class JournalImport {
     latest.add(line.latest());
   }
 
+  private static boolean isActor(Made made) {
+    return made.type().equals(StoredActor.type().name());
+  }
+
   private void take(Answer answer) {
-    requireSessions();
+    if (!answer.session().equals(Caller.OF_MESSAGES)) {
+      requireSessions();
+    }
     if (progress.stream().noneMatch(one -> one.session().equals(answer.session()))) {
       throw in.bad("the session of this answer has no line {\"progress\":…} for this object");
     }
@@ -277,7 +289,7 @@ public final class JournalImport {
     begun = true;
     Kept whole = new Kept(object.made(), object.factNumber(), List.copyOf(progress), List.copyOf(latest),
         List.copyOf(kept));
-    ObjectType type = state.types().find(object.made().type());
+    ObjectType type = isActor(object.made()) ? StoredActor.type() : state.types().find(object.made().type());
     if (type != null && type.canLast()) {
       try {
         applied = state.make(object.made(), type).runtime();

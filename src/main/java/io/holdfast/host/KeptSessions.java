@@ -5,6 +5,7 @@ import io.holdfast.journal.JournalRecord.Progress;
 import io.holdfast.journal.JournalRecord.SessionOpened;
 import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.StoredRecord.KeptDrop;
+import io.holdfast.model.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class KeptSessions {
   /** The sessions had the answers of all their calls below these numbers. */
   void progress(List<Progress> progress) {
     for (Progress one : progress) {
-      if (!ended.has(one.session())) {
+      if (!ended.has(one.session()) && !one.session().equals(Caller.OF_MESSAGES)) {
         floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
       }
     }
@@ -56,6 +57,11 @@ final class KeptSessions {
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
   List<String> known() {
     return floors.keySet().stream().filter(id -> !opened.containsKey(id)).toList();
+  }
+
+  /** Whether the session has made a change, and has not ended. */
+  boolean lives(String id) {
+    return floors.containsKey(id);
   }
 
   long floor(String id) {

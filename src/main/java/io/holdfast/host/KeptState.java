@@ -1,16 +1,16 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.RestoredObject.Dormant;
 import io.holdfast.host.RestoredObject.Loaded;
+import io.holdfast.host.RestoredObject.OfActor;
 import io.holdfast.journal.FactCodec;
-import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.JournalRecord.SessionEnded;
 import io.holdfast.journal.JournalRecord.SessionOpened;
-import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.StoredObject;
 import io.holdfast.journal.StoredRecord;
@@ -18,14 +18,12 @@ import io.holdfast.journal.StoredRecord.Kept;
 import io.holdfast.journal.StoredRecord.KeptDrop;
 import io.holdfast.journal.StoredRecord.KeptFacts;
 import io.holdfast.journal.StoredRecord.Turn;
-import io.holdfast.object.CallMeter;
 import io.holdfast.object.HostNotes;
-import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
-import io.holdfast.object.ObjectsInUse;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,8 +46,10 @@ final class KeptState implements Replica {
   private final SessionTable sessions;
   private final LocalObjects objects;
   private final StandIns standIns;
+  private final HostedActors actors;
   private final KeptSessions keptSessions = new KeptSessions(); // until they are served, as are these:
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation, until they are served
+  private final StoredActor.Replay restoredActors = new StoredActor.Replay(keptSessions::lives);
   private final AtomicLong facts = new AtomicLong();
   private OwnerListener ownership = owns -> { };
   private boolean owns; // guarded by this
@@ -60,9 +60,11 @@ final class KeptState implements Replica {
     void changed(boolean owns);
   }
 
-  /** @param objects null if the objects will not be called, and so is {@code standIns} */
-  KeptState(KnownTypes types, ObjectServices services, SessionTable sessions, LocalObjects objects, StandIns standIns) {
+  /** @param sessions null if the objects will not be called, and so are the parameters after it */
+  KeptState(KnownTypes types, ObjectServices services, SessionTable sessions, LocalObjects objects, StandIns standIns,
+      HostedActors actors) {
     this.standIns = standIns;
+    this.actors = actors;
     this.types = types;
     this.services = services;
     this.sessions = sessions;
@@ -71,11 +73,7 @@ final class KeptState implements Replica {
 
   /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
   static KeptState withoutHost(Collection<ObjectType> types) {
-    Journal nowhere = new MemoryJournal(() -> 0);
-    SessionTable sessions = new SessionTable(null, null, null, 0, 0, nowhere); // opens none, so it needs no clock
-    return new KeptState(new KnownTypes(types), new ObjectServices(nowhere, nowhere, sessions, new ObjectLimits(),
-        () -> false, type -> CallMeter.NONE, new ObjectsInUse(),
-        object -> Future.failedFuture(new Unavailable("no host runs")), object -> null), sessions, null, null);
+    return new KeptState(new KnownTypes(types), ObjectServices.ofNoHost(), null, null, null, null);
   }
 
   /** To be set before the journal starts. */
@@ -142,7 +140,9 @@ final class KeptState implements Replica {
 
   /** Ignores an object that was already restored from a snapshot. */
   private void restore(Made made) {
-    if (standIns != null || !StandIns.needsWorkers(made)) {
+    if (made.type().equals(StoredActor.type().name())) {
+      restored.computeIfAbsent(made.incarnation(), first -> new OfActor(restoredActors.add(made)));
+    } else if (standIns != null || !StandIns.needsWorkers(made)) {
       restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
     }
   }
@@ -205,13 +205,20 @@ final class KeptState implements Replica {
   public synchronized void own() {
     owns = true;
     sessions.serve(keptSessions);
-    keptSessions.clear();
     Map<String, RestoredObject> latest = new HashMap<>();
     // If there are two objects of one name, the end of the earlier one is missing. The later one is the object.
     restored.values().forEach(object -> latest.merge(object.made().object(), object,
         (one, other) -> one.made().incarnation() > other.made().incarnation() ? one : other));
-    latest.values().forEach(objects::restore);
-    restored.clear();
+    List<StoredActor> stored = new ArrayList<>();
+    for (RestoredObject object : latest.values()) {
+      if (object instanceof OfActor one) {
+        stored.add(one.actor());
+      } else {
+        objects.restore(object);
+      }
+    }
+    actors.own(stored);
+    forgetRestored();
     objects.serve();
     sessions.restoring(objects.wakeAll());
     ownership.changed(true);
@@ -224,15 +231,23 @@ final class KeptState implements Replica {
 
   @Override
   public synchronized void begin() {
-    keptSessions.clear();
-    restored.clear();
+    forgetRestored();
     facts.set(0);
     if (owns) {
       owns = false;
-      objects.disown(new Unavailable("the call did not run: another host owns the objects of the cluster "
-          + "now; repeat the call"));
+      Unavailable reason = new Unavailable("the call did not run: another host owns the objects of the cluster "
+          + "now; repeat the call");
+      actors.disown(reason);
+      objects.disown(reason);
+      services.unfit().clear();
       sessions.disown();
     }
+  }
+
+  private void forgetRestored() {
+    keptSessions.clear();
+    restored.clear();
+    restoredActors.clear();
   }
 
   /** Loads the dormant objects of a class that was registered now. */
@@ -255,7 +270,8 @@ final class KeptState implements Replica {
       return () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().capture()) : Optional.empty());
     }
     Iterator<LocalObject> entries = objects.lasting();
-    return () -> next(entries);
+    Capture ofActors = actors.leading().orElseThrow().capture();
+    return () -> next(entries).compose(object -> object.isPresent() ? Future.succeededFuture(object) : ofActors.next());
   }
 
   private Future<Optional<Captured>> next(Iterator<LocalObject> entries) {

@@ -1,11 +1,13 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.FactCodec;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
 import java.util.Arrays;
@@ -35,16 +37,21 @@ final class KnownTypes {
    * @throws IllegalArgumentException if another class has declared a type of that name
    */
   boolean add(ObjectType type) {
-    type.model().operations().stream().filter(operation -> operation.parameters().stream()
-        .anyMatch(parameter -> parameter.type() == ObjectCall.class))
-        .forEach(operation -> planning.computeIfAbsent(operation.name(), first -> ConcurrentHashMap.newKeySet())
-            .add(operation));
+    notePlanning(type.model());
     ObjectType there = types.putIfAbsent(type.name(), type);
     if (there != null && there.model().declaration() != type.model().declaration()) {
       throw new IllegalArgumentException("the type '" + type.name() + "' is already declared by "
           + there.model().declaration().getName());
     }
     return there == null;
+  }
+
+  /** Notes the operations of a type that take a call to make later. */
+  void notePlanning(TypeModel model) {
+    model.operations().stream().filter(operation -> operation.parameters().stream()
+        .anyMatch(parameter -> parameter.type() == ObjectCall.class))
+        .forEach(operation -> planning.computeIfAbsent(operation.name(), first -> ConcurrentHashMap.newKeySet())
+            .add(operation));
   }
 
   /** The type with this name; null if it is unknown. */
@@ -89,7 +96,7 @@ final class KnownTypes {
 
   /** The codecs for the facts of those types whose objects a journal can keep. */
   Map<String, FactCodec> codecs() {
-    Map<String, FactCodec> codecs = new HashMap<>();
+    Map<String, FactCodec> codecs = new HashMap<>(Map.of(StoredActor.type().name(), StoredActor.type().facts()));
     types.forEach((name, type) -> {
       if (type.isReplicated()) {
         codecs.put(name, type.facts());

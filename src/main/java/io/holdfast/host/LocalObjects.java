@@ -11,6 +11,7 @@ import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.value.DictValue;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,11 +38,14 @@ import java.util.stream.Stream;
 final class LocalObjects {
   /** Of those that a journal has brought back: so many are being deployed at a time. */
   private static final int WOKEN_AT_ONCE = 64;
+  static final String SHORT_OF_MEMORY = "the host's memory is nearly full; drop objects, or give the host a larger "
+      + "heap (-Xmx)";
 
   private final Vertx vertx;
   private final Context root;
   private final ObjectVerticle.ObjectServices shared;
   private final Quotas quotas = new Quotas();
+  private final IntSupplier actors;
   private volatile int maxObjects;
   // Two maps: calls look up in the first, which has only what is running; the second has order, for listings.
   private final ConcurrentHashMap<String, ObjectVerticle> running = new ConcurrentHashMap<>();
@@ -50,7 +55,9 @@ final class LocalObjects {
   private volatile boolean serving; // what was kept has its names
   private volatile HoldfastException ended; // why nothing is made any more
 
-  LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, int maxObjects) {
+  /** @param actors how many actors there are; they count for the greatest number of objects, too */
+  LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, int maxObjects, IntSupplier actors) {
+    this.actors = actors;
     this.vertx = vertx;
     this.root = ((VertxInternal) vertx).createEventLoopContext();
     this.shared = shared;
@@ -67,6 +74,11 @@ final class LocalObjects {
 
   void setQuotas(List<Quota> all) {
     quotas.set(all, entries.values());
+  }
+
+  /** The quotas for an object that no user has created. */
+  List<QuotaAccount> quotasOf(String name) {
+    return quotas.of(name, null);
   }
 
   List<QuotaUse> quotas() {
@@ -93,8 +105,9 @@ final class LocalObjects {
         .map(entry -> entry.name).toList();
   }
 
+  /** How many objects there are, with the actors. */
   int size() {
-    return count.get();
+    return count.get() + actors.getAsInt();
   }
 
   Collection<ObjectVerticle> running() {
@@ -127,7 +140,7 @@ final class LocalObjects {
     if (there != null) {
       return new Registered(there, false);
     }
-    HoldfastException refusal = refusal(mine, count.incrementAndGet());
+    HoldfastException refusal = refusal(mine, count.incrementAndGet() + actors.getAsInt());
     if (refusal != null) {
       forget(mine);
       mine.made.fail(refusal);
@@ -146,12 +159,16 @@ final class LocalObjects {
     if (ofJournal != null) {
       return new Unavailable(refused + ofJournal);
     } else if (shared.shortOfMemory().getAsBoolean()) {
-      return new Unavailable(refused + "the host's memory is nearly full; drop objects, or give the host a larger "
-          + "heap (-Xmx)");
+      return new Unavailable(refused + SHORT_OF_MEMORY);
     }
-    String ofLimits = objects <= maxObjects ? quotas.admit(entry)
-        : "this host has " + maxObjects + " objects, its limit; drop some or raise limits.objects";
+    String ofLimits = objects <= maxObjects ? quotas.admit(entry) : refusalOfCount(objects);
     return ofLimits == null ? null : new TooLarge(refused + ofLimits);
+  }
+
+  /** Why there cannot be so many objects; null if there can. */
+  String refusalOfCount(int objects) {
+    return objects <= maxObjects ? null
+        : "this host has " + maxObjects + " objects, its limit; drop some or raise limits.objects";
   }
 
   private Future<ObjectVerticle> deploy(LocalObject entry, ObjectType type, DictValue options, long ttlMs,

@@ -2,8 +2,11 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Names;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -14,6 +17,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The host's addresses on the event bus, for verticles of the cluster that send plain messages instead of using a
@@ -44,6 +48,7 @@ final class ObjectsAddress {
   private final Clock clock;
   private final String ownSessions;
   private final boolean ownsObjects;
+  private final Predicate<String> listensHere; // whether an object has a consumer at its own address
   private final Handler<DeliveryContext<Object>> shortcut = this::takeHere;
   private final List<MessageConsumer<?>> consumers = new ArrayList<>();
   // Sessions of this address have no connection: each renewal attaches and detaches, which restarts the lease.
@@ -59,7 +64,9 @@ final class ObjectsAddress {
     }
   };
 
-  ObjectsAddress(Vertx vertx, Router router, SessionTable sessions, Clock clock, String nodeId, boolean ownsObjects) {
+  ObjectsAddress(Vertx vertx, Router router, SessionTable sessions, Clock clock, String nodeId, boolean ownsObjects,
+      Predicate<String> listensHere) {
+    this.listensHere = listensHere;
     this.vertx = vertx;
     this.router = router;
     this.sessions = sessions;
@@ -90,8 +97,22 @@ final class ObjectsAddress {
     switch (delivery.send() ? message.address() : "") {
       case OBJECTS -> receiveCall(message, delivery.body()); // not message.body(): it has none before it is sent
       case SESSIONS -> receiveSession(message, delivery.body());
-      default -> delivery.next();
+      default -> {
+        String actor = delivery.send() ? actorAt(message.address()) : null;
+        if (actor == null) {
+          delivery.next();
+        } else {
+          BusCall.receive(message, delivery.body(), actor, clock.nowMs(), router::call);
+        }
+      }
     }
+  }
+
+  /** The name in an address that may be an actor's; else null. Actors have no consumers: there may be millions. */
+  private String actorAt(String address) {
+    String name = address.startsWith(ObjectVerticle.ADDRESS_PREFIX)
+        ? address.substring(ObjectVerticle.ADDRESS_PREFIX.length()) : "";
+    return ActorNames.type(name) == null || Names.isAnonymous(name) || listensHere.test(name) ? null : name;
   }
 
   private void receiveCall(Message<?> message, Object sent) {

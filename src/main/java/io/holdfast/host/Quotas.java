@@ -27,8 +27,13 @@ final class Quotas {
   }
 
   private List<QuotaAccount> of(LocalObject object) {
+    return of(object.name, object.creator);
+  }
+
+  /** @param creator null if no user has created the object */
+  synchronized List<QuotaAccount> of(String name, String creator) {
     return accounts.isEmpty() ? List.of() : accounts.entrySet().stream()
-        .filter(each -> each.getKey().covers(object.name, object.creator)).map(Map.Entry::getValue).toList();
+        .filter(each -> each.getKey().covers(name, creator)).map(Map.Entry::getValue).toList();
   }
 
   /** Counts a new object, if there is room for it. @return why there is none; else null */

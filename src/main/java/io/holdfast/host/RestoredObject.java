@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.StoredActor;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.StoredObject;
@@ -19,18 +20,39 @@ sealed interface RestoredObject {
 
   Captured capture();
 
+  private static void replay(StoredRecord record, ObjectRuntime object) {
+    if (record instanceof Kept kept) {
+      object.replay(kept);
+    } else if (record instanceof KeptFacts more) {
+      object.replay(more.facts());
+    } else if (record instanceof Turn turn) {
+      object.replay(turn);
+    }
+  }
+
+  /** An actor. It needs no class until it is called. */
+  record OfActor(StoredActor actor) implements RestoredObject {
+    @Override
+    public Made made() {
+      return actor.made();
+    }
+
+    @Override
+    public void replay(StoredRecord record) {
+      actor.replay(object -> RestoredObject.replay(record, object));
+    }
+
+    @Override
+    public Captured capture() {
+      return actor.capture();
+    }
+  }
+
   /** An object that can be deployed. */
   record Loaded(Made made, ObjectVerticle verticle) implements RestoredObject {
     @Override
     public void replay(StoredRecord record) {
-      ObjectRuntime object = verticle.runtime();
-      if (record instanceof Kept kept) {
-        object.replay(kept);
-      } else if (record instanceof KeptFacts more) {
-        object.replay(more.facts());
-      } else if (record instanceof Turn turn) {
-        object.replay(turn);
-      }
+      RestoredObject.replay(record, verticle.runtime());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.access.Principal;
+import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -29,6 +30,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Router {
   private final LocalObjects objects;
+  private final HostedActors actors;
   private final Directory directory;
   private final HostService host;
   private final HostService hostAlone; // for other nodes
@@ -37,7 +39,8 @@ public final class Router {
   private volatile boolean opened;
   private volatile boolean closed;
 
-  Router(LocalObjects objects, Directory directory, HostService host, SessionTable sessions) {
+  Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host, SessionTable sessions) {
+    this.actors = actors;
     this.sessions = sessions;
     this.objects = objects;
     this.directory = directory;
@@ -196,18 +199,47 @@ public final class Router {
       return true;
     }
     LocalObject beingMade = objects.entry(name);
-    if (beingMade != null && beingMade.lasts && !directory.takes(call)) {
+    if (beingMade == null) {
+      return callActor(call);
+    } else if (beingMade.lasts && !directory.takes(call)) {
       return false;
     }
-    if (beingMade != null) {
-      beingMade.made().onSuccess(made -> sessions.admit(call, () -> dispatch(call, made)))
-          .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
+    beingMade.made().onSuccess(made -> sessions.admit(call, () -> dispatch(call, made)))
+        .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
+    return true;
+  }
+
+  /** @return false if the name is no actor's, or another host runs the actors */
+  private boolean callActor(Call call) {
+    String name = call.target().name();
+    ActorTable table = actors.tableOf(name);
+    if (table == null) {
+      NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? actors.unknownType(name) : null;
+      if (unknown != null) {
+        objects.whenGone(name).onComplete(gone -> call.fail(gone.succeeded() ? unknown : notFound(call, gone.cause())));
+      }
+      return unknown != null;
+    } else if (!directory.takes(call)) {
+      return false;
+    } else if (!refusesAsStale(call)) {
+      sessions.admit(call, () -> table.call(call));
     }
-    return beingMade != null;
+    return true;
+  }
+
+  /** The present leader sends the message itself, or has done so. */
+  private boolean refusesAsStale(Call call) {
+    boolean isStale = actors.isStale(call);
+    if (isStale) {
+      call.fail(new Unavailable(call + " did not run: it is a message that an earlier leader has sent"));
+    }
+    return isStale;
   }
 
   private void dispatch(Call call, ObjectVerticle object) {
-    if (!call.operation().equals(JointTurn.OPERATION)) {
+    if (object.lasts() && refusesAsStale(call)) {
+      return;
+    } else if (!call.operation().equals(JointTurn.OPERATION)) {
       object.dispatch(call);
       return;
     }
@@ -225,6 +257,9 @@ public final class Router {
   private Future<ObjectVerticle> besides(ObjectVerticle first, CallTarget other) {
     String name = other.name();
     LocalObject entry = objects.entry(name);
+    if (entry == null && actors.reserves(name)) {
+      return Future.failedFuture(ActorTable.takesNoBatch(name));
+    }
     return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
         directory.decides() && directory.placeOf(name).isEmpty() ? notFound(other, LoneDirectory.noSuchObject(name))
             : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()

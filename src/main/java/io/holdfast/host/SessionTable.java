@@ -10,6 +10,7 @@ import io.holdfast.journal.JournalRecord.SessionOpened;
 import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.StoredRecord.KeptDrop;
 import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
@@ -462,6 +463,9 @@ public final class SessionTable implements SessionLedger {
   @Override
   public Client client(String id) {
     Session session = id == null ? null : sessions.get(id);
+    if (id != null && isOfMessages(id)) {
+      return new Client("a message of an actor", Optional.empty());
+    }
     return session == null ? new Client(id == null ? "" : endedNames.getOrDefault(id, ""), Optional.empty())
         : session.isAdopted() ? Client.UNKNOWN
         : new Client(session.client().name(), Optional.of(clock.nowMs() - session.lastCallMs()));
@@ -490,7 +494,7 @@ public final class SessionTable implements SessionLedger {
         ofBus.called();
       }
     }
-    if (others == null || call.caller().session() == null) {
+    if (others == null || call.caller().session() == null || isOfMessages(call.caller().session())) {
       next.run();
       return;
     }
@@ -509,7 +513,23 @@ public final class SessionTable implements SessionLedger {
   @Override
   public boolean enlist(String session, Member member) {
     Session found = sessions.get(session);
-    return found != null && found.enlist(member);
+    return found == null ? isOfMessages(session) : found.enlist(member);
+  }
+
+  /** That session is in no table, because it has no lease and never ends. */
+  private static boolean isOfMessages(String session) {
+    return session.equals(Caller.OF_MESSAGES);
+  }
+
+  @Override
+  public boolean isOver(String session) {
+    return !sessions.containsKey(session) && !isOfMessages(session);
+  }
+
+  @Override
+  public boolean hasRead(String session, long callId) {
+    Session found = sessions.get(session);
+    return found != null && callId < found.floor();
   }
 
   @Override

@@ -93,6 +93,11 @@ public abstract class Call {
     return false;
   }
 
+  /** Why the call may not run, although its turn has come; null if it may. Called on the object's context. */
+  public HoldfastException refusalOfTurn() {
+    return null;
+  }
+
   /** Whether the caller has to confirm the answer. */
   public final boolean isToConfirm() {
     return toConfirm;

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Who makes a call, and which answers the caller has received. An object keeps an answer until the caller has it.
@@ -18,6 +19,10 @@ import java.util.Objects;
 public record Caller(String session, String holder, long callId, long floor, long[] open) {
   /** The greatest length of {@link #open}. */
   public static final int MOST_OPEN = 1_024;
+
+  /** The session in which the messages of all actors are delivered. It never ends, and no client can have it. */
+  @ApiStatus.Internal
+  public static final String OF_MESSAGES = "$actors";
 
   private static final Caller ANONYMOUS = new Caller(null, "", Call.NOT_REPEATED, 0);
 

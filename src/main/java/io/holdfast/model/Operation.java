@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface Operation {
   /** What the operation does, its result and its errors, as the generated documentation shows it. */
-  String value();
+  String value() default "";
 
   /**
    * True if the operation never changes the object. Its answer is then not kept, and a repeated call runs

@@ -3,6 +3,9 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.invoke.MethodHandles;
@@ -10,8 +13,11 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -253,5 +259,18 @@ public final class OperationModel {
       values[i] = models.get(i).conversion().toValue(objects[i]);
     }
     return Arguments.positional(values);
+  }
+
+  /** The same arguments in one value, as {@link Arguments#of} takes it: by position, or by name if one is left out. */
+  public Value inOneValue(Arguments arguments) {
+    List<Value> list = new ArrayList<>(arguments.size());
+    Map<Value, Value> named = new LinkedHashMap<>();
+    for (int i = 0; i < arguments.size(); i++) {
+      if (arguments.value(i) != null) {
+        list.add(arguments.value(i));
+        named.put(new StringValue(parameters().get(i).name()), arguments.value(i));
+      }
+    }
+    return list.size() == arguments.size() ? new ListValue(list) : new DictValue(named);
   }
 }

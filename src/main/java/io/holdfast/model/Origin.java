@@ -37,11 +37,16 @@ public record Origin(String object, long incarnation, long number, Origin before
     return locals == null ? null : (Origin) locals.get(Origin.class);
   }
 
-  /** A context for the code of this operation: like the given one, but {@link #current} is this there. */
-  public ContextInternal within(ContextInternal context) {
+  /**
+   * Runs this thread in a context like the given one, in which {@link #current} is this.
+   *
+   * @return ends that
+   */
+  public Runnable enter(ContextInternal context) {
     ContextInternal own = context.duplicate();
     ContextInternal.LOCAL_MAP.get(own, ConcurrentHashMap::new).put(Origin.class, this);
-    return own;
+    ContextInternal before = own.beginDispatch();
+    return () -> own.endDispatch(before);
   }
 
   /**

@@ -1,27 +1,46 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
-/** How a plain class with a {@link StateForm} gives and takes its state. Read from the class once. Immutable. */
+/** How the state of an actor, or of a plain class with a {@link StateForm}, is stored and read back. Immutable. */
 @ApiStatus.Internal
 public final class StateModel {
+  /** The largest state, in bytes of JSON. Each change writes all of it. */
+  public static final int MOST_BYTES = 1 << 20;
+  private static final String OLDER = "this version of the class is older than the state; run the newer class here, "
+      + "or let a host that has it lead ('holdfast cluster move')";
+
   private final Class<?> type;
   private final long version;
   private final RecordShape shape;
   private final boolean upgrades;
 
-  private StateModel(Class<?> type, long version) {
+  private StateModel(Class<?> type, Class<?> record, long version) {
+    if (version < 1) {
+      throw new IllegalArgumentException(type.getName() + " is marked @StateVersion(" + version
+          + "); versions start at 1");
+    }
     this.type = type;
     this.version = version;
-    shape = shapeOf(type);
+    shape = shapeOf(record);
     upgrades = Arrays.stream(type.getMethods())
         .anyMatch(method -> isUpgrade(method) && method.getDeclaringClass() != StateForm.class);
   }
@@ -46,14 +65,20 @@ public final class StateModel {
       throw new IllegalArgumentException(type.getName() + " implements StateForm but has no version; mark it "
           + "@StateVersion(1)");
     }
-    if (version.value() < 1) {
-      throw new IllegalArgumentException(type.getName() + " is marked @StateVersion(" + version.value()
-          + "); versions start at 1");
-    }
-    return new StateModel(type, version.value());
+    return new StateModel(type, recordOf(type), version.value());
   }
 
-  private static RecordShape shapeOf(Class<?> type) {
+  /**
+   * Reads the state of an actor's class. Without {@link StateVersion} its version is 1.
+   *
+   * @throws IllegalArgumentException when a component of the record can never be a value
+   */
+  public static StateModel ofActor(Class<?> type, Class<?> record) {
+    StateVersion version = type.getAnnotation(StateVersion.class);
+    return new StateModel(type, record, version == null ? 1 : version.value());
+  }
+
+  private static Class<?> recordOf(Class<?> type) {
     Class<?> state;
     try {
       state = type.getMethod("state").getReturnType();
@@ -65,6 +90,10 @@ public final class StateModel {
       throw new IllegalArgumentException(type.getName() + ".state() returns " + state.getSimpleName()
           + "; it must return a record class without type parameters, as in StateForm<State>");
     }
+    return state;
+  }
+
+  private static RecordShape shapeOf(Class<?> state) {
     try {
       RecordShape shape = new RecordShape(TypeFactory.defaultInstance().constructType(state),
           new Conversions(Conversions.TypeUse.ANY));
@@ -110,69 +139,125 @@ public final class StateModel {
     return shape.components();
   }
 
+  // ---------------------------------------------------------------- to the journal
+
   /**
-   * Reads the state of an instance.
+   * A state as the journal gets it.
    *
-   * @throws RuntimeException what the class throws, or because the state is null or has no value
+   * @param json to compare states: 1 and 1.0 are equal values, but different states
    */
-  public DictValue read(Object instance) {
-    Object state = ((StateForm<?>) instance).state();
-    if (state == null) {
-      throw new IllegalStateException("it is null");
+  public record Written(DictValue parts, byte[] json) {
+    public boolean isSameAs(Written other) {
+      return other != null && Arrays.equals(json, other.json);
     }
-    return (DictValue) shape.toValue(state);
   }
 
   /**
-   * Checks that a state can be read back.
+   * Converts a state.
    *
-   * @throws RuntimeException when its record cannot be made of these parts
+   * @param source gives the record; may run a user's code
+   * @throws Failed if that throws, or the record is null or has no value
    */
-  public void requireReadable(DictValue parts) {
-    shape.toJava(parts);
+  public Written write(Supplier<?> source) {
+    try {
+      Object state = source.get();
+      if (state == null) {
+        throw new IllegalStateException("it is null");
+      }
+      DictValue parts = (DictValue) shape.toValue(state);
+      // nested as deep as in its fact, so that the limit on nesting is met here
+      return new Written(parts, ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
+    } catch (RuntimeException | Error e) {
+      throw cannotBeKept(e);
+    }
+  }
+
+  /** @throws HoldfastException when the state is too large, or its record cannot be made of its parts again */
+  public Written requireStorable(Written state) {
+    if (state.json.length > MOST_BYTES) {
+      throw new TooLarge("the state of " + type.getName() + " has " + state.json.length + " bytes as JSON, and the "
+          + "limit is " + MOST_BYTES + "; keep less in one object, or use a dict or list for large data");
+    }
+    try {
+      shape.toJava(state.parts);
+    } catch (RuntimeException | Error e) {
+      throw cannotBeKept(e);
+    }
+    return state;
+  }
+
+  private Failed cannotBeKept(Throwable why) {
+    return new Failed("TypeError", "the state of " + type.getName() + " cannot be kept: "
+        + (why instanceof StackOverflowError ? "it contains itself or is nested too deep" : reason(why))
+        + "; change what state() returns");
+  }
+
+  private static String reason(Throwable why) {
+    return String.valueOf(why instanceof IllegalArgumentException || why instanceof IllegalStateException
+        ? why.getMessage() : why);
+  }
+
+  // ---------------------------------------------------------------- from the journal
+
+  /** Converts a state of an earlier version, as {@link StateForm#upgrade} does. */
+  public interface Upgrade {
+    Object convert(long version, Map<String, Object> parts);
   }
 
   /**
-   * Gives an instance a state that was kept.
+   * Makes the record of a state that was kept.
    *
    * @param keptVersion the version of the class that had the state
-   * @throws IllegalStateException when the class cannot take the state; the message says why
+   * @param taker gets the record; may run a user's code
+   * @throws Unavailable when this class cannot take the state. Another version of it can, so nothing is lost
    */
-  public void restore(Object instance, long keptVersion, DictValue parts) {
+  public void read(long keptVersion, DictValue parts, Upgrade upgrade, Consumer<Object> taker) {
     try {
-      restore((StateForm<?>) instance, keptVersion, parts);
+      taker.accept(record(keptVersion, parts, upgrade));
     } catch (RuntimeException | Error e) { // of the class, too
-      throw new IllegalStateException(type.getName() + " (state version " + version
-          + ") cannot take the kept state of version " + keptVersion + ": "
-          + (e instanceof IllegalStateException || e instanceof IllegalArgumentException ? e.getMessage() : e), e);
+      throw new Unavailable(cannotTake(keptVersion, reason(e)));
     }
   }
 
-  @SuppressWarnings("unchecked") // the record is that of its state()
-  private <S extends Record> void restore(StateForm<S> instance, long keptVersion, DictValue parts) {
+  /** Why this class cannot take a state of a later version. */
+  public String isOlderThan(long keptVersion) {
+    return cannotTake(keptVersion, OLDER);
+  }
+
+  private String cannotTake(long keptVersion, String why) {
+    return type.getName() + " (state version " + version + ") cannot take the kept state of version " + keptVersion
+        + ": " + why + ". The kept state is unchanged";
+  }
+
+  private Object record(long keptVersion, DictValue parts, Upgrade upgrade) {
     if (keptVersion > version) {
-      throw new IllegalStateException("this version of the class is older than the state; run the newer class");
+      throw new IllegalStateException(OLDER);
+    } else if (keptVersion == version) {
+      Object state = shape.toJava(parts);
+      requireKnown(parts, shape.toValue(state));
+      return state;
     }
-    Object state;
-    if (keptVersion == version) {
-      requireKnown(parts);
-      state = shape.toJava(parts);
-    } else {
-      state = instance.upgrade(keptVersion, plain(parts));
-      if (state == null) {
-        throw new IllegalStateException("upgrade() returned null; return the converted state");
-      }
+    Object state = upgrade.convert(keptVersion, plain(parts));
+    if (state == null) {
+      throw new IllegalStateException("upgrade() returned null; return the converted state");
     }
-    instance.restore((S) state);
+    return state;
   }
 
-  /** A component that the record does not have would be lost silently. */
-  private void requireKnown(DictValue parts) {
-    Map<String, String> components = shape.components();
-    for (Value name : parts.entries().keySet()) {
-      if (!(name instanceof StringValue text) || !components.containsKey(text.value())) {
-        throw new IllegalStateException("its record no longer has the component " + name + "; raise the class's "
-            + "@StateVersion and implement upgrade()");
+  /** A component that a record does not have would be lost silently with the next change. An empty one is no loss. */
+  private static void requireKnown(Value kept, Value read) {
+    if (kept instanceof DictValue whole && read instanceof DictValue known) {
+      whole.entries().forEach((name, part) -> {
+        Value partRead = known.entries().get(name);
+        if (partRead == null && part != NoneValue.NONE) {
+          throw new IllegalStateException("its record does not have the component " + name + "; run the class that "
+              + "has it, or raise @StateVersion and implement upgrade()");
+        }
+        requireKnown(part, partRead);
+      });
+    } else if (kept instanceof ListValue whole && read instanceof ListValue known) {
+      for (int i = 0; i < Math.min(whole.items().size(), known.items().size()); i++) {
+        requireKnown(whole.items().get(i), known.items().get(i));
       }
     }
   }

@@ -106,7 +106,7 @@ public final class TypeModel {
         .filter(m -> m.isAnnotationPresent(Operation.class) || Modifier.isAbstract(m.getModifiers()) && !isOfObject(m))
         .sorted(Comparator.comparing(Method::getName)).toList();
     for (Method method : methods) {
-      requireOperation(declaration, method, declared != null);
+      requireFuture(declaration, method);
     }
     return new TypeModel(declared == null ? Names.snakeCase(declaration.getSimpleName()) : declared.value(),
         declared == null ? "" : declared.doc(), declared == null ? "" : declared.python(),
@@ -119,16 +119,37 @@ public final class TypeModel {
    * use them. Java clients do not: their copy of the interface may lack them.
    */
   public static TypeModel ofHosted(Class<?> declaration) {
-    TypeModel model = of(declaration);
+    TypeModel model = ofMarked(declaration);
     model.byMethod.keySet().forEach(Parameters::requireNames);
     return model;
   }
 
-  private static void requireOperation(Class<?> declaration, Method method, boolean shared) {
-    if (shared && !method.isAnnotationPresent(Operation.class)) {
-      throw new IllegalArgumentException(declaration.getName() + "." + method.getName() + " is not marked @Operation, "
-          + "so it cannot be called; mark it @Operation(\"what it does\"), or make it a default method");
+  /** Reads an interface as {@link #of} does, and requires that each abstract method is marked {@link Operation}. */
+  public static TypeModel ofMarked(Class<?> declaration) {
+    TypeModel model = of(declaration);
+    for (OperationModel operation : model.operations()) {
+      if (!operation.method().isAnnotationPresent(Operation.class)) {
+        throw new IllegalArgumentException(declaration.getName() + "." + operation.method().getName()
+            + " is not marked @Operation, so it cannot be called; mark it @Operation(\"what it does\"), or make it a "
+            + "default method");
+      }
     }
+    return model;
+  }
+
+  /** The interface of the class that is marked {@link SharedType}; null if it implements none. */
+  public static Class<?> declarationOf(Class<?> implementation) {
+    for (Class<?> type = implementation; type != null; type = type.getSuperclass()) {
+      for (Class<?> declared : type.getInterfaces()) {
+        if (declared.isAnnotationPresent(SharedType.class)) {
+          return declared;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static void requireFuture(Class<?> declaration, Method method) {
     if (method.getReturnType() != Future.class) {
       throw new IllegalArgumentException(declaration.getName() + "." + method.getName() + " returns "
           + method.getReturnType().getSimpleName() + ", but an operation returns a Future; declare Future<"

@@ -44,9 +44,8 @@ final class CallBatch {
 
   /** @throws BadArguments when the object takes no batch */
   CallBatch(LiveObject live, Turn turn) {
-    if (live.object instanceof PlainObject<?>) {
-      throw new BadArguments("'" + live.name + "' is an object of a plain class, whose changes cannot be "
-          + "undone, so it takes no batch; make the calls one by one");
+    if (live.object instanceof UserObject<?> code) {
+      throw code.takesNoBatch(live.name);
     }
     this.live = live;
     this.turn = turn;

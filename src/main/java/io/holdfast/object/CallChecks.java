@@ -32,6 +32,10 @@ final class CallChecks {
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw TurnQueue.passedBeforeItRan(call);
     }
+    HoldfastException refusal = call.refusalOfTurn();
+    if (refusal != null) {
+      throw refusal;
+    }
   }
 
   /** @throws HoldfastException when the journal, the memory or a quota has no room for what the operation may do */
@@ -101,7 +105,10 @@ final class CallChecks {
     if (!session.isNew(caller.callId()) && (getsKeptAnswer(call, session) || joinsParked(call, session))) {
       return true;
     }
-    sessions.requireRoom(session);
+    // The earliest message of actors always runs: only then can the answers of the later ones be forgotten.
+    if (caller.callId() > caller.floor() || !caller.session().equals(Caller.OF_MESSAGES)) {
+      sessions.requireRoom(session);
+    }
     return false;
   }
 

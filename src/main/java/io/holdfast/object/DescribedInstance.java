@@ -2,18 +2,14 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.StateModel.Written;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -23,12 +19,10 @@ import java.util.stream.Stream;
  * kept, the instance gets its last state back and the call fails.
  *
  * <p>Each fact holds the whole state. So a replay only remembers the last fact, and the instance takes that state when
- * it begins to serve, converting it if an earlier version of the class wrote it.
+ * it begins to serve. A state of an earlier version of the class is converted only when the object is called: until
+ * then, a host that still has the earlier class can take over.
  */
 final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
-  /** The largest state, in bytes of JSON. Each change writes all of it. */
-  static final int MOST_STATE_BYTES = 1 << 20;
-
   sealed interface StateFact permits StateBecame {
   }
 
@@ -49,19 +43,17 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
   private StateBecame kept; // null before the first fact
 
   // Used only by the thread that runs the class: the object's own, or one worker at a time.
-  private DictValue known; // the last state that was read
-  private byte[] written; // the same as JSON, to compare: 1 and 1.0 are equal values but different states
-  private volatile IllegalStateException lost; // why the instance's state is unknown; null while it is known
-
+  private Written known; // the last state that was read
+  private boolean isConverted; // the journal has that state in the form of an earlier version
+  private volatile boolean lacksState; // the instance has yet to take the kept state
+  private volatile Unavailable lost; // why the instance's state is unknown; null while it is known
   private Look look; // what a worker has read; the object takes it with the result
 
   /** @throws HoldfastException when the first state cannot be kept */
   DescribedInstance(Object instance, StateModel form) {
     super(instance);
     this.form = form;
-    DictValue state = read();
-    written = checked(state);
-    known = state;
+    known = form.requireStorable(read());
   }
 
   // ---------------------------------------------------------------- facts
@@ -78,58 +70,64 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
 
   @Override
   protected void begins() {
+    lacksState = kept != null;
     if (kept == null) {
-      commit(new StateBecame(form.version(), known)); // a later version of the class may start with another state
-    } else if (!onWorker) {
+      commit(new StateBecame(form.version(), known.parts())); // a later version of the class may start with another
+    } else if (kept.version() >= form.version() && onWorker) {
+      turn().live().host.runOnWorker(this::takeOver);
+    } else if (kept.version() >= form.version()) {
       takeOver();
-      begun();
-    } else {
-      turn().live().host.runOnWorker(() -> {
-        takeOver();
-        return null;
-      }).onComplete(done -> turn().next(this::begun));
     }
   }
 
-  /** Does not throw: {@link #requireKnown} reports a failure. */
-  private void takeOver() {
+  /** Gives the instance the kept state, unless it has it. @return why it cannot take it; null if it has it now */
+  private Unavailable takeOver() {
+    if (!lacksState) {
+      return null;
+    }
+    LiveObject live = turn().live();
     try {
-      form.restore(instance, kept.version(), kept.state());
-      DictValue state = kept.version() == form.version() ? kept.state() : read();
-      written = checked(state);
-      known = state;
-    } catch (IllegalStateException | HoldfastException e) {
-      lost = new IllegalStateException(e.getMessage() + "; the kept state is unchanged: start the host with a "
-          + "class that can take it", e);
+      restore(kept.version(), kept.state());
+      isConverted = kept.version() != form.version();
+      known = form.requireStorable(read());
+    } catch (HoldfastException unfit) {
+      live.host.stateIsUnfit(unfit.getMessage());
+      return new Unavailable("'" + live.name + "' cannot be used at this host: " + unfit.getMessage());
+    }
+    lacksState = false;
+    live.host.stateIsUnfit(null);
+    return null;
+  }
+
+  private void requireState() {
+    Unavailable unfit = takeOver();
+    if (unfit != null) {
+      throw unfit;
     }
   }
 
-  /** Writes a converted state as a fact of this version, unless a call has already written a later state. */
-  private void begun() {
-    requireKnown("bringing back");
-    if (kept.version() != form.version()) {
-      commit(new StateBecame(form.version(), known));
-    }
-  }
-
-  /** Breaks the object if its state is unknown. */
-  private void requireKnown(String what) {
-    IllegalStateException why = lost;
-    if (why != null) {
-      throw turn().live().breakBecause(what, why);
-    }
+  @Override
+  protected void closed() {
+    super.closed();
+    turn().live().host.stateIsUnfit(null);
   }
 
   // ---------------------------------------------------------------- operations
+
+  @Override
+  protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
+    if (!onWorker) {
+      requireState();
+    }
+    return super.perform(operation, arguments);
+  }
 
   @Override
   Callable<Object> step(OperationModel operation, Arguments arguments) {
     Callable<Object> run = super.step(operation, arguments);
     look = null;
     return () -> {
-      if (lost != null) {
-        throw lost;
-      }
+      requireState();
       Future<?> later = null;
       try {
         Object result = run.call();
@@ -154,14 +152,15 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
   }
 
   @Override
-  HoldfastException ran(OperationModel operation) {
-    requireKnown("bringing back");
-    if (operation.reads()) {
+  protected HoldfastException ran(OperationModel operation) {
+    if (operation.reads() || lacksState) {
       return null;
     }
     Look found = look == null ? look() : look;
     look = null;
-    requireKnown("putting back");
+    if (lost != null) {
+      throw turn().live().breakBecause("putting back", lost);
+    }
     turn().current().markFacts(); // a repeat must not run it again: it may have effects outside its state
     if (found.changed() != null) {
       commit(new StateBecame(form.version(), found.changed()));
@@ -171,14 +170,13 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
 
   private Look look() {
     try {
-      DictValue state = read();
-      byte[] json = json(state);
-      if (Arrays.equals(json, written)) {
+      Written state = read();
+      if (state.isSameAs(known) && !isConverted) {
         return new Look(null, null);
       }
-      written = checked(state, json);
-      known = state;
-      return new Look(state, null);
+      known = form.requireStorable(state);
+      isConverted = false;
+      return new Look(state.parts(), null);
     } catch (HoldfastException unkept) {
       putBack();
       String message = "the call ran, but its changes were taken back: " + unkept.getMessage();
@@ -189,53 +187,21 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
 
   private void putBack() {
     try {
-      form.restore(instance, form.version(), known);
-    } catch (IllegalStateException e) {
+      restore(form.version(), known.parts());
+    } catch (Unavailable e) {
       lost = e;
     }
   }
 
   // ---------------------------------------------------------------- the state
 
-  private DictValue read() {
-    try {
-      return form.read(instance);
-    } catch (RuntimeException | Error e) {
-      throw cannotBeTold(e);
-    }
+  private Written read() {
+    return form.write(((StateForm<?>) instance)::state);
   }
 
-  private byte[] checked(DictValue state) {
-    return checked(state, json(state));
-  }
-
-  /** @throws HoldfastException when the state is too large or cannot be read back */
-  private byte[] checked(DictValue state, byte[] json) {
-    if (json.length > MOST_STATE_BYTES) {
-      throw new TooLarge("the state of " + form.type().getName() + " has " + json.length + " bytes as JSON, and the "
-          + "limit is " + MOST_STATE_BYTES + "; keep less in one object, or use a dict or list for large data");
-    }
-    try {
-      form.requireReadable(state);
-    } catch (RuntimeException | Error e) {
-      throw cannotBeTold(e);
-    }
-    return json;
-  }
-
-  /** The state as JSON, nested as deep as in its fact so that the limit on nesting is met here. */
-  private byte[] json(DictValue state) {
-    try {
-      return ValueJson.toBytes(new ListValue(List.of(Value.list(state))));
-    } catch (RuntimeException | Error e) {
-      throw cannotBeTold(e);
-    }
-  }
-
-  private Failed cannotBeTold(Throwable why) {
-    String reason = why instanceof StackOverflowError ? "it contains itself or is nested too deep" : String.valueOf(
-        why instanceof IllegalArgumentException || why instanceof IllegalStateException ? why.getMessage() : why);
-    return new Failed("TypeError", "the state of " + form.type().getName() + " cannot be kept: " + reason
-        + "; change what state() returns");
+  @SuppressWarnings("unchecked") // the record is that of its state()
+  private void restore(long version, DictValue parts) {
+    StateForm<Record> described = (StateForm<Record>) instance;
+    form.read(version, parts, described::upgrade, state -> described.restore((Record) state));
   }
 }

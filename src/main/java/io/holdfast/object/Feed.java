@@ -171,7 +171,7 @@ final class Feed {
   /** See {@link ObjectOperations#facts}. */
   Future<DictValue> facts(long from, int most, Wait wait) {
     long last = state.factNumber();
-    if (from > last + 1 && live.object.passesCallsOn()) { // the owner before had facts that no journal keeps
+    if (from > last + 1 && live.object.forgetsFactNumbers()) {
       return facts(0, most, wait);
     }
     if (from < 0 || from > last + 1) {

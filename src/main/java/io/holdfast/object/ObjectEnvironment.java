@@ -60,6 +60,15 @@ public interface ObjectEnvironment {
     throw new UnsupportedOperationException("this host lets its objects call nobody");
   }
 
+  /**
+   * The object's class cannot take its kept state, which the operator has to know. Callable from any thread.
+   *
+   * @param why null when that is over
+   */
+  default void stateIsUnfit(String why) {
+    // nobody asks
+  }
+
   /** Takes the object out of its host; completes when its name is free again. */
   Future<Void> drop();
 }

@@ -26,6 +26,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -404,6 +405,16 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return parked.count() > 0 || object.isInUse();
   }
 
+  /** Whether a turn runs or waits to run. */
+  public boolean isBusy() {
+    return turns.isBusy();
+  }
+
+  /** Whether callers wait in it, also those that watch it. */
+  public boolean hasWaitingCallers() {
+    return parked.count() > 0;
+  }
+
   /** @param most how many holdings to list */
   UsedObject used(int most) {
     return live.used(parked, most);
@@ -449,6 +460,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Its state as the journal knows it. */
   ObjectState state() {
     return state;
+  }
+
+  /** The names of the objects that its state refers to. */
+  public Set<String> references() {
+    return hasEnded() ? Set.of() : state.references();
   }
 
   /** Takes over what a snapshot says besides facts; the object has not begun to serve. */
@@ -504,6 +520,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     } catch (RuntimeException | Error e) {
       log.warn("closing {} '{}' failed", live.type.name(), live.name, e);
     }
+  }
+
+  /** Its state cannot be relied on. Only {@code drop} works from now on. */
+  public void breakBecause(String why) {
+    live.breakBecause(why);
   }
 
   /** Nobody can use the object any more. */
@@ -568,9 +589,18 @@ public final class ObjectRuntime implements SessionLedger.Member {
    * @return completes when the journal has kept it
    */
   public Future<Void> expireAfter(ExpirySet wished) {
+    return inKeptTurn(() -> expiry.commit(wished));
+  }
+
+  /**
+   * Runs the body as a turn of its own, unless the object has ended by then.
+   *
+   * @return completes when the journal has kept that turn
+   */
+  public Future<Void> inKeptTurn(Runnable body) {
     Promise<Void> kept = Promise.promise();
     turns.run(() -> {
-      runTurn(() -> expiry.commit(wished));
+      runTurn(body);
       turn.lastKept().onComplete(kept);
     });
     return kept.future();

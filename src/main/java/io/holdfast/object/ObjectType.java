@@ -54,7 +54,7 @@ public final class ObjectType {
    * lack the names of parameters: Java keeps none when it runs a source file.
    */
   public static ObjectType ofDeployed(Class<? extends SharedObject<?>> implementation) {
-    TypeModel model = TypeModel.of(declarationOf(implementation));
+    TypeModel model = TypeModel.ofMarked(declarationOf(implementation));
     return new ObjectType(model, Options.of(model.name(), implementation), new FactCodec(factsOf(implementation)), null,
         Lifetime.RESTART);
   }
@@ -122,6 +122,16 @@ public final class ObjectType {
         StandIn.options(name), new FactCodec(OpaqueInstance.OpaqueFact.class), null, Lifetime.MEMORY);
   }
 
+  /**
+   * A type with the facts of this one and other operations: all actors have the same facts.
+   *
+   * @throws IllegalArgumentException when every object has an operation of that name
+   */
+  @ApiStatus.Internal
+  public ObjectType withModel(TypeModel other) {
+    return new ObjectType(other, options, facts, state, lifetime);
+  }
+
   private static void requireNoneOfEveryObject(TypeModel model) {
     for (OperationModel operation : model.operations()) {
       if (ObjectOperations.MODEL.find(operation.name()) != null) {
@@ -134,15 +144,12 @@ public final class ObjectType {
   }
 
   private static Class<?> declarationOf(Class<?> implementation) {
-    for (Class<?> type = implementation; type != null; type = type.getSuperclass()) {
-      for (Class<?> declared : type.getInterfaces()) {
-        if (declared.isAnnotationPresent(SharedType.class)) {
-          return declared;
-        }
-      }
+    Class<?> declaration = TypeModel.declarationOf(implementation);
+    if (declaration == null) {
+      throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
+          + "add one, or use ObjectType.ofPlainClass");
     }
-    throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
-        + "add one, or use ObjectType.ofPlainClass");
+    return declaration;
   }
 
   private static Class<?> factsOf(Class<?> implementation) {

@@ -1,7 +1,9 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Call;
@@ -55,7 +57,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   private final ObjectServices shared;
   private final boolean lasts;
   private volatile Journal journal;
-  private final ReplyContext replyContext = new OnContext();
+  private final ReplyContext replyContext = (ContextReplies) () -> this.context;
   private final CallMeter meter;
   private final Handler<Call> handler;
   private EventLoop place; // null when any will do, and the object ends when it is idle
@@ -76,12 +78,21 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * @param shortOfMemory see {@link ObjectEnvironment#shortOfMemory}
    * @param meters what is told of the calls on objects of a type
    * @param inUse knows the objects that are held or waited for
+   * @param unfit knows the objects whose classes cannot take their states
    * @param drop takes an object out of its host, see {@link ObjectEnvironment#drop}
    * @param clients makes an object a client of others, see {@link ObjectEnvironment#client}
    */
   public record ObjectServices(Journal journal, Journal forgetting, SessionLedger sessions, ObjectLimits limits,
-      BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse,
+      BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse, UnfitStates unfit,
       Function<ObjectVerticle, Future<Void>> drop, Function<ObjectVerticle, ? extends ObjectClient> clients) {
+
+    /** For objects that are read from a journal, and never called. */
+    public static ObjectServices ofNoHost() {
+      Journal nowhere = new MemoryJournal(() -> 0);
+      return new ObjectServices(nowhere, nowhere, SessionLedger.NONE, new ObjectLimits(), () -> false,
+          type -> CallMeter.NONE, new ObjectsInUse(), new UnfitStates(),
+          object -> Future.failedFuture(new Unavailable("no host runs")), object -> null);
+    }
   }
 
   /** @param lasts whether the journal keeps it; else it ends with the process */
@@ -251,7 +262,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   /** The names of the objects that its state refers to; none when it has ended. Callable from any thread. */
   public Future<Set<String>> references() {
-    return ask(() -> runtime.ask(() -> runtime.hasEnded() ? Set.of() : runtime.state().references()));
+    return ask(() -> runtime.ask(runtime::references));
   }
 
   /** The object as it is between two turns; fails when its state cannot be trusted. Callable from any thread. */
@@ -316,27 +327,6 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     return replyContext;
   }
 
-  /** This object's context, and the event loop that it shares with others. */
-  private final class OnContext implements ReplyContext {
-    @Override
-    public void execute(Runnable answer) {
-      if (context.inThread()) {
-        context.emit(answer, Runnable::run);
-      } else {
-        HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(answer, Runnable::run));
-      }
-    }
-
-    @Override
-    public void soon(Runnable task) {
-      if (context.inThread()) {
-        context.nettyEventLoop().execute(task); // behind what the loop has been given already
-      } else {
-        task.run();
-      }
-    }
-  }
-
   @Override
   public SessionLedger sessions() {
     return shared.sessions();
@@ -354,9 +344,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   @Override
   public Runnable enter(Origin operation) {
-    ContextInternal own = operation.within(context);
-    ContextInternal before = own.beginDispatch();
-    return () -> own.endDispatch(before);
+    return operation.enter(context);
   }
 
   @Override
@@ -387,6 +375,11 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     } else {
       shared.inUse().remove(context.nettyEventLoop(), object);
     }
+  }
+
+  @Override
+  public void stateIsUnfit(String why) {
+    shared.unfit().note(runtime.type().name(), runtime.name(), why);
   }
 
   @Override

@@ -18,7 +18,7 @@ class OpaqueInstance extends PlainObject<OpaqueInstance.OpaqueFact> {
   }
 
   @Override
-  HoldfastException ran(OperationModel operation) {
+  protected HoldfastException ran(OperationModel operation) {
     if (!operation.reads()) {
       commit(new Changed(operation.name()));
     }

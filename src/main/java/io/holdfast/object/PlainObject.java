@@ -1,9 +1,9 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.Origin;
 import io.holdfast.model.StateModel;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
@@ -16,13 +16,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param <F> the type of those facts
  */
-abstract class PlainObject<F> extends SharedObject<F> {
+abstract class PlainObject<F> extends UserObject<F> {
   private static final Logger log = LoggerFactory.getLogger(PlainObject.class);
 
   final Object instance;
   final boolean onWorker;
-  private Origin origin; // the latest operation; null before the first
-  private long operations; // so far
 
   PlainObject(Object instance) {
     this.instance = instance;
@@ -35,23 +33,16 @@ abstract class PlainObject<F> extends SharedObject<F> {
   }
 
   @Override
-  Origin origin() {
-    return origin;
+  protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
+    return onWorker ? turn().live().host.runOnWorker(step(operation, arguments)).compose(result ->
+        result instanceof Future<?> later ? ranLater(operation, later) : Future.succeededFuture(result))
+        : operation.run(instance, arguments);
   }
 
-  /** The code may call other objects. */
   @Override
-  Object run(OperationModel operation, Arguments arguments) throws Throwable {
-    LiveObject live = turn().live();
-    origin = Origin.of(live.name, live.incarnation, ++operations, turn().current().origin());
-    Runnable leave = live.host.enter(origin);
-    try {
-      return onWorker ? live.host.runOnWorker(step(operation, arguments)).compose(result ->
-          result instanceof Future<?> later ? ranLater(operation, later) : Future.succeededFuture(result))
-          : operation.run(instance, arguments);
-    } finally {
-      leave.run();
-    }
+  protected BadArguments takesNoBatch(String name) {
+    return new BadArguments("'" + name + "' is an object of a plain class, whose changes cannot be undone, so it takes "
+        + "no batch; make the calls one by one");
   }
 
   /** Returns the work that a worker thread does for the operation. */

@@ -49,7 +49,7 @@ public final class QuotaAccount {
     objects.used.addAndGet(more);
   }
 
-  void add(long moreItems, long moreBytes) {
+  public void add(long moreItems, long moreBytes) {
     items.used.addAndGet(moreItems);
     bytes.used.addAndGet(moreBytes);
   }
@@ -61,7 +61,7 @@ public final class QuotaAccount {
   }
 
   /** Why no object may grow; null if they may. */
-  String refusalOfGrowth() {
+  public String refusalOfGrowth() {
     String refusal = items.refusal();
     return refusal == null ? bytes.refusal() : refusal;
   }

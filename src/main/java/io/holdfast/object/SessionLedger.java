@@ -13,6 +13,18 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface SessionLedger {
+  /** Where no session ever ends. */
+  SessionLedger NONE = new SessionLedger() {
+    @Override
+    public boolean enlist(String session, Member member) {
+      return true;
+    }
+
+    @Override
+    public void delist(String session, Member member) {
+      // nobody was noted
+    }
+  };
 
   /** Runs {@code next} as soon as the call's session is known, or fails the call. Callable from any thread. */
   default void admit(Call call, Runnable next) {
@@ -32,6 +44,16 @@ public interface SessionLedger {
    * thread.
    */
   default boolean isAway(String session) {
+    return false;
+  }
+
+  /** Whether the session has ended, or has never been. Callable from any thread. */
+  default boolean isOver(String session) {
+    return false;
+  }
+
+  /** Whether the session has received the answers of all its calls up to this one. Callable from any thread. */
+  default boolean hasRead(String session, long callId) {
     return false;
   }
 

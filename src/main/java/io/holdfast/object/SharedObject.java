@@ -165,6 +165,12 @@ public abstract class SharedObject<F> {
     return false;
   }
 
+  /** Whether the numbers of its facts can fall back, so that a watcher may be ahead of them. */
+  @ApiStatus.Internal
+  protected boolean forgetsFactNumbers() {
+    return passesCallsOn(); // the owner before had facts that no journal keeps
+  }
+
   /** For an object that passes its calls on: false for a fact that only tells watchers what happened. */
   protected boolean changesState(F fact) {
     return true;
@@ -233,6 +239,9 @@ public abstract class SharedObject<F> {
     if (caller.session() == null) {
       throw new Denied("this operation needs a session, which releases what the caller holds when it is gone; open "
           + "one first");
+    } else if (caller.session().equals(Caller.OF_MESSAGES)) {
+      throw new Denied("a message of an actor cannot hold anything, because nobody would release it; call this "
+          + "operation from a client");
     }
     return new Holder(caller.session(), caller.holder());
   }

@@ -10,15 +10,22 @@ import org.jetbrains.annotations.ApiStatus;
  * @param calls per second
  * @param failures per second
  * @param lately what happened there, the latest first
+ * @param problems a sentence for each type whose objects it cannot run for want of the right class
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
-    List<Overview.Event> lately, List<QuotaUse> quotas) {
+    List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems) {
 
-  /** Of a host without quotas. */
+  /** Hosts of version 0.2 tell neither actors nor problems. */
+  public NodeView {
+    actors = actors == null ? List.of() : actors;
+    problems = problems == null ? List.of() : problems;
+  }
+
+  /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
-    this(node, calls, failures, objects, clients, lately, List.of());
+    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of());
   }
 
   /**
@@ -37,6 +44,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       telling.add(new InUse(object.name(), object.type(), who, object.use(), object.stillMs(), object.trace()));
       left -= 1 + who.holders().size() + who.waiting().size();
     }
-    return new NodeView(node, calls, failures, telling, clients, lately, quotas);
+    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems);
   }
 }

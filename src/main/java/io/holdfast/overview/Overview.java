@@ -15,14 +15,23 @@ import java.util.List;
  * @param clientsTotal how many clients there are in all
  * @param lately what happened, the latest first
  * @param quotas the fullest first; in a cluster, each at the host where it is fullest
+ * @param actors by type: first those whose messages wait or have failed, then those with most actors
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
-    Thresholds thresholds, List<QuotaUse> quotas) {
+    Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors) {
 
-  /** Hosts of version 0.1 tell no quotas. */
+  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors. */
   public Overview {
     quotas = quotas == null ? List.of() : quotas;
+    actors = actors == null ? List.of() : actors;
+  }
+
+  /** Without actors. */
+  public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
+      List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
+      List<QuotaUse> quotas) {
+    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, List.of());
   }
 
   /** Without quotas. */
@@ -49,15 +58,15 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     PERHAPS_DEADLOCK,
     /** A client holds something that others wait for, and has made no call for long. */
     SILENT_HOLDER,
-    /** A queue has items, and nobody takes them. */
+    /** A queue has items, and nobody takes them. Or a message or a reminder of an actor waits. */
     NO_TAKER,
     /** Callers wait to put items into a full queue. */
     FULL,
-    /** A queue has new dead letters. */
+    /** A queue has new dead letters, or a message or a reminder of an actor has failed. */
     DEAD_LETTERS,
     /** Callers wait at a barrier or latch, and nobody else comes. */
     MISSING_PARTY,
-    /** A host refuses calls that write. */
+    /** A host refuses calls that write, or lacks the class for some objects. */
     REFUSES_WRITES
   }
 

@@ -21,6 +21,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** Puts together what the hosts of a cluster know. */
 @ApiStatus.Internal
 public final class OverviewBuilder {
+  private static final long FAILURE_IS_NEW_MS = 15 * 60_000;
+
   private final List<NodeView> views;
   private final Thresholds thresholds;
   private final List<InUse> objects;
@@ -39,9 +41,21 @@ public final class OverviewBuilder {
         stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), "Host " + (view.node().address().isEmpty()
             ? view.node().id() : view.node().address()) + " refuses calls that write: " + view.node().why(), 0, 0));
       }
+      view.problems().forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
+      view.actors().forEach(this::findStuck);
     }
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
     stuck.forEach(one -> stuckNames.addAll(one.objects()));
+  }
+
+  private void findStuck(ActorUse type) {
+    type.delay().filter(delay -> delay.agoMs() >= thresholds.silentMs()).ifPresent(delay ->
+        stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
+            (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
+    type.lastFailure().filter(failure -> failure.agoMs() < FAILURE_IS_NEW_MS).ifPresent(failure ->
+        stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), "Messages and reminders of the actors "
+            + type.type() + " that have failed: " + type.failed() + ". The latest: " + failure.text(), failure.agoMs(),
+            0)));
   }
 
   /** What is stuck, the longest first. */
@@ -72,7 +86,13 @@ public final class OverviewBuilder {
     return new Overview(time, node, rates, stuck.stream().limit(most).toList(), held(most), queues(most),
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
-            .limit(most).toList(), thresholds, quotas(most));
+            .limit(most).toList(), thresholds, quotas(most), actors(most));
+  }
+
+  private List<ActorUse> actors(int most) {
+    return views.stream().filter(view -> view.node().owner()).flatMap(view -> view.actors().stream())
+        .sorted(Comparator.comparing((ActorUse type) -> type.waiting() + type.failed() > 0)
+            .thenComparingLong(ActorUse::actors).reversed()).limit(most).toList();
   }
 
   private List<QuotaUse> quotas(int most) {

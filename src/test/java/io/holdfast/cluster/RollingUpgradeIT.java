@@ -46,12 +46,12 @@ class RollingUpgradeIT {
 
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
-    change(classes, "io/holdfast/journal/Protocol", "new Protocol(2, 2)", "new Protocol(3, 2)");
+    change(classes, "io/holdfast/journal/Protocol", "new Protocol(3, 2)", "new Protocol(4, 2)");
     change(classes, "io/holdfast/types/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }
 
-          @io.holdfast.journal.SinceProtocol(3)
+          @io.holdfast.journal.SinceProtocol(4)
           record WasSet(long value) implements CounterFact {
         """, "long before = value;\n    commit(new Became(newValue));",
         "long before = value;\n    commit(new WasSet(newValue));",
@@ -104,7 +104,7 @@ class RollingUpgradeIT {
         host.start().awaitReady();
       }
     }
-    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 3"));
+    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 4"));
     assertThat(Calls.await(counter.set(2), "the next version's call")).isEqualTo(1);
     for (CountingClient client : clients) {
       client.awaitAnswer();

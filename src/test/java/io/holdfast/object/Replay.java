@@ -1,12 +1,10 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.JournalRecord.Made;
-import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
-import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,9 +32,7 @@ public final class Replay {
   /** A new object that was made so, without facts and without a context. */
   public static ObjectRuntime unborn(Made made, ObjectType type) {
     return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
-        false, new ObjectVerticle.ObjectServices(new MemoryJournal(), new MemoryJournal(), null, new ObjectLimits(),
-            () -> false, any -> CallMeter.NONE, new ObjectsInUse(), gone -> Future.succeededFuture(),
-            any -> null)).runtime();
+        false, ObjectVerticle.ObjectServices.ofNoHost()).runtime();
   }
 
   /** What a snapshot has of it. */

@@ -8,12 +8,14 @@ import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.model.Default;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.Operation;
 import io.holdfast.model.StateForm;
+import io.holdfast.model.StateModel;
 import io.holdfast.model.StateVersion;
 import io.holdfast.object.DescribedInstance.StateBecame;
 import io.holdfast.value.DictValue;
@@ -338,11 +340,11 @@ class StateFormTest {
   @Test
   void aStateThatIsTooLargeIsTakenBack() {
     kit.callAnonymously("add", "milk");
-    String note = "x".repeat(DescribedInstance.MOST_STATE_BYTES / 4);
+    String note = "x".repeat(StateModel.MOST_BYTES / 4);
     assertThat(kit.callAnonymously("add_many", note, 4).failure()).isInstanceOf(TooLarge.class)
         .hasMessageContaining("the call ran, but its changes were taken back")
         .hasMessageContaining(Notes.class.getName())
-        .hasMessageContaining("the limit is " + DescribedInstance.MOST_STATE_BYTES).hasMessageContaining("keep less");
+        .hasMessageContaining("the limit is " + StateModel.MOST_BYTES).hasMessageContaining("keep less");
     assertThat(kit.callAnonymously("all").result()).isEqualTo(Value.from(List.of("milk")));
     assertThat(kit.callAnonymously("add_many", note, 3).result()).isEqualTo(Value.of(4));
     assertThat(kit.facts()).hasSize(3);
@@ -350,7 +352,7 @@ class StateFormTest {
 
   @Test
   void aCallThatWasTakenBackIsNotRunAgain() {
-    String note = "x".repeat(DescribedInstance.MOST_STATE_BYTES);
+    String note = "x".repeat(StateModel.MOST_BYTES);
     KitCall first = kit.request("add", note).as("s1", "h1").numbered(1, 0).send();
     KitCall repeat = kit.request("add", note).as("s1", "h1").numbered(1, 0).send();
     assertThat(repeat.failure()).isSameAs(first.failure()).isInstanceOf(TooLarge.class);
@@ -373,7 +375,7 @@ class StateFormTest {
   @Test
   void anInstanceThatCannotBePutBackIsBroken() {
     Notes.takesNothing = true;
-    KitCall add = kit.callAnonymously("add", "x".repeat(DescribedInstance.MOST_STATE_BYTES));
+    KitCall add = kit.callAnonymously("add", "x".repeat(StateModel.MOST_BYTES));
     assertThat(add.failure()).isInstanceOf(Broken.class).hasMessageContaining("putting back 'kit' failed")
         .hasMessageContaining(Notes.class.getName()).hasMessageContaining("no room");
     assertThat(kit.callAnonymously("all").failure()).isInstanceOf(Broken.class);
@@ -383,7 +385,7 @@ class StateFormTest {
 
   @Test
   void anObjectIsNotMadeWithAStateThatCannotBeKept() {
-    assertThatThrownBy(() -> ObjectKit.of(type(Notes.class), "title", "x".repeat(DescribedInstance.MOST_STATE_BYTES)))
+    assertThatThrownBy(() -> ObjectKit.of(type(Notes.class), "title", "x".repeat(StateModel.MOST_BYTES)))
         .isInstanceOf(TooLarge.class).hasMessageContaining(Notes.class.getName());
   }
 
@@ -398,25 +400,29 @@ class StateFormTest {
   }
 
   @Test
-  void aRestoreThatFailsBreaksTheObject() {
+  void aRestoreThatFailsIsTriedAgainAtTheNextCall() {
     kit.callAnonymously("add", "milk");
     Notes.takesNothing = true;
     ObjectKit again = kit.restarted();
-    assertThat(again.callAnonymously("count").failure()).isInstanceOf(Broken.class)
-        .hasMessageContaining("bringing back 'kit' failed").hasMessageContaining("kept state of version 1")
-        .hasMessageContaining("no room").hasMessageContaining("the kept state is unchanged");
+    assertThat(again.callAnonymously("add", "bread").failure()).isInstanceOf(Unavailable.class)
+        .hasMessageContaining("'kit' cannot be used at this host").hasMessageContaining("kept state of version 1")
+        .hasMessageContaining("no room").hasMessageContaining("The kept state is unchanged");
     assertThat(again.facts()).isEmpty();
+    Notes.takesNothing = false;
+    assertThat(again.callAnonymously("add", "bread").result()).isEqualTo(Value.of(2));
   }
 
   @Test
-  void aLaterVersionTakesTheStateOver() {
+  void aLaterVersionTakesTheStateOverWhenItIsCalled() {
     kit.callAnonymously("add", "milk");
     ObjectKit upgraded = kit.restartedAs(type(TitledNotes.class));
-    StateBecame taken = new StateBecame(2, DictValue.of("title", "null (1 edits of version 1)", "notes",
-        Value.from(List.of("milk"))));
-    assertThat(upgraded.facts()).as("it is kept as a state of the new version").containsExactly(taken);
+    assertThat(upgraded.facts()).isEmpty();
+    assertThat(upgraded.restartedAs(type(Notes.class)).callAnonymously("count").result())
+        .as("a host with the earlier class can still take over").isEqualTo(Value.of(1));
     assertThat(upgraded.callAnonymously("add", "bread").result())
         .isEqualTo(Value.of("null (1 edits of version 1)[milk, bread]"));
+    assertThat(upgraded.facts()).containsExactly(new StateBecame(2, DictValue.of("title", "null (1 edits of version 1)",
+        "notes", Value.from(List.of("milk", "bread")))));
     upgraded.verify(); // over both
     assertThat(upgraded.restarted().callAnonymously("add", "jam").result())
         .isEqualTo(Value.of("null (1 edits of version 1)[milk, bread, jam]"));
@@ -425,21 +431,29 @@ class StateFormTest {
   @Test
   void aLaterVersionWithoutUpgradeSaysWhatToImplement() {
     ObjectKit other = kit.restartedAs(type(ForgetfulNotes.class));
-    assertThat(other.callAnonymously("next").failure()).isInstanceOf(Broken.class)
+    assertThat(other.callAnonymously("next").failure()).isInstanceOf(Unavailable.class)
         .hasMessageContaining("implement upgrade(long, Map) in " + ForgetfulNotes.class.getName());
   }
 
   @Test
   void anEarlierVersionDoesNotTakeALaterState() {
     ObjectKit upgraded = kit.restartedAs(type(TitledNotes.class));
-    assertThat(upgraded.restartedAs(type(Notes.class)).callAnonymously("count").failure()).isInstanceOf(Broken.class)
-        .hasMessageContaining("kept state of version 2: this version of the class is older");
+    upgraded.callAnonymously("add", "milk");
+    ObjectKit earlier = upgraded.restartedAs(type(Notes.class));
+    assertThat(earlier.callAnonymously("count").failure()).isInstanceOf(Unavailable.class)
+        .hasMessageContaining("kept state of version 2: this version of the class is older")
+        .hasMessageNotContaining("drop");
+    assertThat(earlier.restartedAs(type(TitledNotes.class)).callAnonymously("add", "jam").result().toString())
+        .contains("[milk, jam]");
   }
 
   @Test
-  void whatARecordDoesNotHaveAnyMoreIsNotLostSilently() {
-    assertThat(kit.restartedAs(type(ShortNotes.class)).callAnonymously("count").failure()).isInstanceOf(Broken.class)
-        .hasMessageContaining("title").hasMessageContaining("@StateVersion");
+  void whatARecordDoesNotHaveIsNotLostSilently() {
+    assertThat(kit.restartedAs(type(ShortNotes.class)).callAnonymously("count").result())
+        .as("an empty component is no loss").isEqualTo(Value.of(0));
+    assertThat(ObjectKit.of(type(Notes.class), "title", "shopping").restartedAs(type(ShortNotes.class))
+        .callAnonymously("count").failure()).isInstanceOf(Unavailable.class).hasMessageContaining("title")
+        .hasMessageContaining("@StateVersion").hasMessageNotContaining("drop");
   }
 
   // ---------------------------------------------------------------- on a worker
@@ -508,8 +522,8 @@ class StateFormTest {
     KitCall add = again.callAnonymously("add", 0.5);
     again.runWork();
     assertThat(add.hasFailed()).isTrue();
-    assertThat(again.callAnonymously("add", 0.5).failure()).isInstanceOf(Broken.class)
-        .hasMessageContaining("bringing back 'kit' failed").hasMessageContaining("the disk is gone");
+    assertThat(again.callAnonymously("add", 0.5).failure()).isInstanceOf(Unavailable.class)
+        .hasMessageContaining("'kit' cannot be used").hasMessageContaining("the disk is gone");
     assertThat(again.facts()).isEmpty();
   }
 

@@ -1,0 +1,205 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
+import io.holdfast.model.TypedProxies;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A durable object of your own, one for each key. Extend this class, and implement an interface that is marked {@link
+ * SharedType}. The first call of {@code TYPE/KEY} makes the actor.
+ *
+ * <pre>{@code
+ * public class CartActor extends Actor<CartActor.State> implements Cart {
+ *   public record State(int items) {}
+ *
+ *   protected State initial() { return new State(0); }
+ *
+ *   public Future<Integer> add(String sku, int count) {
+ *     setState(new State(state().items() + count));
+ *     send(Stock.class, sku, stock -> stock.reserve(key(), count));
+ *     remind("abandon", Duration.ofMinutes(30), Cart::abandon);
+ *     return Future.succeededFuture(state().items());
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p><b>One operation at a time.</b> Operations run on an event loop and must not block. The next one begins when the
+ * {@code Future} of this one has completed.
+ *
+ * <p><b>All or nothing.</b> The state, the messages, the reminders and the answer of an operation are stored as one
+ * record. If it throws or its {@code Future} fails, it has changed and sent nothing.
+ *
+ * <p><b>Only the state lasts.</b> The host unloads an idle actor, and makes another instance for its next call. So keep
+ * nothing else in fields but what the factory gives the actor, such as a database client.
+ *
+ * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON
+ */
+public abstract class Actor<S extends Record> {
+  private ActorObject object; // null until the host has made the instance
+
+  /** For subclasses. The other methods of this class cannot be used in a constructor. */
+  protected Actor() {
+  }
+
+  /** The state of an actor that has none stored. It is not stored itself, so it should be the same each time. */
+  protected abstract S initial();
+
+  /**
+   * Converts a state that an earlier version of the class has stored; see {@link StateVersion}. It runs when the actor
+   * is next used, and the result is stored with the next change.
+   *
+   * @param version the {@link StateVersion} of that class
+   * @param parts the components of its record, by their names in snake case. They have the types that {@code
+   *     docs/java-values.md} gives for {@code Object}; a record is a {@code Map}
+   */
+  protected S upgrade(long version, Map<String, Object> parts) {
+    throw new IllegalStateException("implement upgrade(long, Map) in " + getClass().getName());
+  }
+
+  /**
+   * A message of this actor was refused by its target, or the operation of a reminder has failed. It is not tried
+   * again. This method may change the state and send, as an operation does.
+   *
+   * <p>By default it throws the error. Then the host logs it, and {@code holdfast top} shows it.
+   */
+  protected void refused(ObjectCall call, HoldfastException error) {
+    throw error;
+  }
+
+  /** The key of this actor: {@code 42} for {@code cart/42}. */
+  protected final String key() {
+    return object().key();
+  }
+
+  /** The time on the host's clock, which reminders use too. In {@link ActorKit} it is the test's. */
+  protected final Instant now() {
+    return Instant.ofEpochMilli(object().wallClockMs());
+  }
+
+  // ---------------------------------------------------------------- state
+
+  /** The state, with the changes that the running operation has made so far. */
+  @SuppressWarnings("unchecked") // it is of the record that the class declares
+  protected final S state() {
+    return (S) effects().state();
+  }
+
+  /** Replaces the state. It is stored when the operation has succeeded. */
+  protected final void setState(S state) {
+    effects().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
+  }
+
+  /** Removes the state and all reminders. Messages are still delivered. The next call finds the initial state. */
+  protected final void delete() {
+    effects().delete();
+  }
+
+  // ---------------------------------------------------------------- other objects
+
+  /**
+   * Sends a message to another actor, or to this one. It arrives once, after this operation is durable, and after the
+   * earlier messages of this actor to that one. If the target fails, {@link #refused} is called.
+   *
+   * @param type the interface of the target
+   * @param message calls an operation of the proxy that it is given; nobody gets the result
+   */
+  protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
+    Effects effects = effects();
+    String target = object().nameOf(type, key);
+    Recorder.calls(type, target, message).forEach(call -> effects.send(call, true));
+  }
+
+  /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
+  protected final void send(ObjectCall message) {
+    effects().send(message, false);
+  }
+
+  /**
+   * Asks another actor. Until the answer comes, at most 30 s, this actor runs nothing else. The operation there may
+   * only read: one that changes or sends anything is refused, because this operation may yet fail or run again.
+   *
+   * @param question calls an operation of the proxy that it is given, and returns its {@code Future}
+   */
+  protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
+    String target = object().nameOf(type, key);
+    return question.apply(type.cast(TypedProxies.of(Recorder.model(type), (operation, arguments) ->
+        object().ask(target, operation.name(), arguments))));
+  }
+
+  /** Asks any object by its name, as {@link #ask(Class, String, Function)} does. */
+  protected final Future<Value> ask(ObjectCall question) {
+    return object().ask(question.object(), question.op(), Arguments.of(question.args()));
+  }
+
+  // ---------------------------------------------------------------- reminders
+
+  /**
+   * Has an operation of this actor called once, after a delay. It survives restarts, and comes late rather than never.
+   *
+   * @param name replaces the reminder of this name
+   * @param call calls an operation of the proxy that it is given, as {@code Cart::abandon} does
+   * @param <T> the interface of this actor
+   */
+  protected final <T> void remind(String name, Duration delay, Consumer<T> call) {
+    remind(name, now().plus(delay), call);
+  }
+
+  /** As {@link #remind(String, Duration, Consumer)}, at a time. */
+  protected final <T> void remind(String name, Instant time, Consumer<T> call) {
+    effects().remind(name, time.toEpochMilli(), 0, object().ownCall(call));
+  }
+
+  /**
+   * As {@link #remind(String, Duration, Consumer)}, again and again: first after one period. Of the times that were
+   * missed while no host ran, one is made up for.
+   *
+   * @param period 100 ms or more
+   */
+  protected final <T> void remindEvery(String name, Duration period, Consumer<T> call) {
+    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), object().ownCall(call));
+  }
+
+  /** When the reminder of this name comes next; empty if there is none. */
+  protected final Optional<Instant> reminder(String name) {
+    return Optional.ofNullable(effects().reminder(name)).map(set -> Instant.ofEpochMilli(set.atMs()));
+  }
+
+  /** Removes the reminder of this name, if there is one. */
+  protected final void cancelReminder(String name) {
+    effects().cancelReminder(name);
+  }
+
+  // ---------------------------------------------------------------- the host
+
+  private Effects effects() {
+    return object().effects();
+  }
+
+  private ActorObject object() {
+    if (object == null) {
+      throw new IllegalStateException(getClass().getName() + " is not an actor of a host yet. Do this in an operation, "
+          + "not in the constructor; in a test, make the actor with ActorKit.of");
+    }
+    return object;
+  }
+
+  final void belongTo(ActorObject owner) {
+    if (object != null) {
+      throw new IllegalStateException("the factory of " + getClass().getName() + " has returned the same instance "
+          + "twice; make a new one each time");
+    }
+    object = owner;
+  }
+}

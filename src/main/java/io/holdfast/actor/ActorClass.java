@@ -1,0 +1,96 @@
+package io.holdfast.actor;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.OnWorker;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.object.Failures;
+import io.holdfast.object.ObjectType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** A user's class of actors: its operations, the form of its state, and how to make an instance. Immutable. */
+final class ActorClass {
+  private static final Pattern TYPE_NAME = Pattern.compile("[a-z][a-z0-9_]{0,99}");
+
+  private final ObjectType type;
+  private final StateModel state;
+  private final Supplier<? extends Actor<?>> factory;
+
+  /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
+  ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory) {
+    this.factory = factory;
+    Class<?> declaration = TypeModel.declarationOf(implementation);
+    if (declaration == null) {
+      throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
+          + "declare its operations in one");
+    } else if (implementation.isAnnotationPresent(OnWorker.class)) {
+      throw new IllegalArgumentException(implementation.getName() + " is marked @OnWorker, but actors run on event "
+          + "loops; return the Future of vertx.executeBlocking from the operations that block");
+    }
+    TypeModel model = Recorder.model(declaration);
+    if (!TYPE_NAME.matcher(model.name()).matches()) {
+      throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
+          + "use up to 100 lower-case letters, digits and underscores, a letter first");
+    }
+    type = ActorObject.STORED.withModel(model);
+    state = StateModel.ofActor(implementation, recordOf(implementation));
+  }
+
+  private static Class<?> recordOf(Class<?> implementation) {
+    JavaType[] declared = TypeFactory.defaultInstance().constructType(implementation).findTypeParameters(Actor.class);
+    if (declared.length == 0 || !declared[0].getRawClass().isRecord() || declared[0].hasGenericTypes()) {
+      throw new IllegalArgumentException(implementation.getName() + " must extend Actor<State>, where State is a "
+          + "record class without type parameters");
+    }
+    return declared[0].getRawClass();
+  }
+
+  /** @throws IllegalArgumentException if the class has no constructor without parameters */
+  static Supplier<Actor<?>> constructorOf(Class<? extends Actor<?>> type) {
+    if (Modifier.isAbstract(type.getModifiers())) {
+      throw new IllegalArgumentException(type.getName() + " is abstract; give a class that can be instantiated");
+    }
+    Constructor<? extends Actor<?>> constructor;
+    try {
+      constructor = type.getDeclaredConstructor();
+    } catch (NoSuchMethodException e) {
+      throw new IllegalArgumentException(type.getName() + " has no constructor without parameters; add one, or give a "
+          + "factory: Actors.of(" + type.getSimpleName() + ".class, () -> new " + type.getSimpleName() + "(…))", e);
+    }
+    constructor.setAccessible(true);
+    return () -> {
+      try {
+        return constructor.newInstance();
+      } catch (ReflectiveOperationException e) {
+        throw Failures.of(e.getCause() == null ? e : e.getCause());
+      }
+    };
+  }
+
+  String name() {
+    return type.name();
+  }
+
+  ObjectType type() {
+    return type;
+  }
+
+  StateModel state() {
+    return state;
+  }
+
+  /** Throws what the factory throws. */
+  Actor<?> newInstance() {
+    return Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
+  }
+
+  @Override
+  public String toString() {
+    return state.type().getName();
+  }
+}

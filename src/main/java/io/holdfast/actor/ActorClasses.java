@@ -1,0 +1,87 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.TypeModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.Shareable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The classes of actors that are deployed on a Vert.x instance. The deployments and the host meet here, so either may
+ * come first. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ActorClasses implements Shareable {
+  private static final String SHARED_MAP = "io.holdfast.actors";
+
+  private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
+  private volatile Map<String, ActorClass> byType = Map.of();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  ActorClasses() {
+  }
+
+  public static ActorClasses of(Vertx vertx) {
+    return vertx.sharedData().<String, ActorClasses>getLocalMap(SHARED_MAP)
+        .computeIfAbsent(SHARED_MAP, first -> new ActorClasses());
+  }
+
+  synchronized void add(Object deployment, List<ActorClass> classes) {
+    deployments.put(deployment, classes);
+    changed();
+  }
+
+  synchronized void remove(Object deployment) {
+    deployments.remove(deployment);
+    changed();
+  }
+
+  private void changed() {
+    Map<String, ActorClass> now = new HashMap<>();
+    deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
+    byType = now;
+    listeners.forEach(Runnable::run);
+  }
+
+  /**
+   * Runs the listener now, and after each deployment and undeployment.
+   *
+   * @return run it to end that
+   */
+  public synchronized Runnable whenChanged(Runnable listener) {
+    listeners.add(listener);
+    listener.run();
+    return () -> listeners.remove(listener);
+  }
+
+  /** Null if no class of the type is deployed. */
+  ActorClass find(String type) {
+    return byType.get(type);
+  }
+
+  /** The operations of a type; null if no class of it is deployed. */
+  public TypeModel model(String type) {
+    ActorClass found = find(type);
+    return found == null ? null : found.type().model();
+  }
+
+  /** The operations of all types, sorted by type. */
+  public List<TypeModel> models() {
+    return byType.values().stream().map(one -> one.type().model()).sorted(Comparator.comparing(TypeModel::name))
+        .toList();
+  }
+
+  /** Says that no class of this type is deployed, which are, and what to do. */
+  public String missing(String type) {
+    List<String> known = models().stream().map(TypeModel::name).toList();
+    return "this host has no actors of the type '" + HoldfastException.shortened(type) + "'"
+        + (known.isEmpty() ? ", nor of any other" : ", but " + String.join(", ", known))
+        + "; deploy the class on every host, with 'serve --actors' or Actors.of";
+  }
+}

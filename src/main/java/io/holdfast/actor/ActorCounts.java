@@ -1,0 +1,76 @@
+package io.holdfast.actor;
+
+import io.holdfast.object.UnfitStates;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.Overview.Event;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** What the operator is told of the actors of one type. So nobody has to look at each of them. Thread-safe. */
+final class ActorCounts {
+  /** A reminder that cannot run is tried again sooner than this, so after it the delay is over. */
+  private static final long DELAY_IS_OVER_MS = 2 * ActorShard.LONGEST_RETRY_MS;
+
+  final String type;
+  final AtomicLong actors = new AtomicLong();
+  final AtomicLong loaded = new AtomicLong();
+  final AtomicLong waiting = new AtomicLong();
+  private volatile long latestVersion;
+  private String latestVersionAt; // this and the rest: guarded by this
+  private long failed;
+  private long failedMs;
+  private String failure;
+  private long delayedSinceMs;
+  private long delayedMs;
+  private String delay;
+
+  ActorCounts(String type) {
+    this.type = type;
+  }
+
+  void sawVersion(long version, String actor) {
+    if (version > latestVersion) {
+      synchronized (this) {
+        latestVersionAt = version > latestVersion ? actor : latestVersionAt;
+        latestVersion = Math.max(latestVersion, version);
+      }
+    }
+  }
+
+  /** Says so if this class cannot run all actors of the type; else null. */
+  synchronized String problemOf(ActorClass code) {
+    return latestVersion <= code.state().version() ? null
+        : UnfitStates.sentence(type, latestVersionAt, code.state().isOlderThan(latestVersion));
+  }
+
+  /** A message or a reminder was refused, and its actor has not handled that. */
+  synchronized void failed(long nowMs, String what) {
+    failed++;
+    failedMs = nowMs;
+    failure = what;
+  }
+
+  /** A reminder could not run. */
+  synchronized void delayed(long nowMs, long lateMs, String what) {
+    delayedSinceMs = nowMs - lateMs;
+    delayedMs = nowMs;
+    delay = what;
+  }
+
+  /** A reminder has run that could not before. If others still cannot, they say so again. */
+  synchronized void caughtUp() {
+    delay = null;
+  }
+
+  /** @param message the one that has waited longest; null if none waits */
+  synchronized ActorUse use(long nowMs, Event message) {
+    Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
+        : new Event(nowMs - delayedSinceMs, delay);
+    return new ActorUse(type, actors.get(), loaded.get(), waiting.get(),
+        Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
+        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)));
+  }
+}

@@ -1,0 +1,99 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageDelivered;
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.ReminderEnded;
+import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.StateSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What the facts of one actor add up to: its state, its reminders and its outbox. */
+final class ActorData {
+  /** The time of a reminder that is not there. */
+  static final long NEVER = Long.MAX_VALUE;
+  private static final long HEAVIEST_FACT = 1L << 30;
+
+  private StateSet state; // null if none is stored
+  private final Map<String, ReminderSet> reminders = new TreeMap<>();
+  private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
+  private long stateBytes;
+  private long reminderBytes;
+  private long outboxBytes;
+
+  /**
+   * What the host needs to know of an actor that is not loaded.
+   *
+   * @param bytes about how large it is; 0 if it has nothing
+   * @param version of its state; 0 if it has none
+   * @param reminderMs when its next reminder comes
+   */
+  record Summary(long bytes, long version, long reminderMs) {
+    static final Summary NOTHING = new Summary(0, 0, NEVER);
+  }
+
+  /** About how many bytes the fact takes; 0 for null. */
+  static long weigh(ActorFact fact) {
+    return fact == null ? 0 : ActorObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
+  }
+
+  void apply(ActorFact fact) {
+    if (fact instanceof StateSet set) {
+      state = set;
+      stateBytes = weigh(set);
+    } else if (fact instanceof MessageSent sent) {
+      outbox.put(sent.number(), sent);
+      outboxBytes += weigh(sent);
+    } else if (fact instanceof MessageDelivered delivered) {
+      outboxBytes -= weigh(outbox.remove(delivered.number()));
+    } else if (fact instanceof ReminderSet set) {
+      reminderBytes += weigh(set) - weigh(reminders.put(set.name(), set));
+    } else if (fact instanceof ReminderEnded ended) {
+      reminderBytes -= weigh(reminders.remove(ended.name()));
+    } else { // deleted
+      state = null;
+      stateBytes = 0;
+      reminders.clear();
+      reminderBytes = 0;
+    }
+  }
+
+  Stream<ActorFact> snapshot() {
+    return Stream.concat(Stream.ofNullable(state),
+        Stream.concat(reminders.values().stream(), outbox.values().stream()));
+  }
+
+  Summary summary() {
+    long reminderMs = NEVER;
+    for (ReminderSet reminder : reminders.values()) {
+      reminderMs = Math.min(reminderMs, reminder.atMs());
+    }
+    return new Summary(stateBytes + reminderBytes + outboxBytes, state == null ? 0 : state.version(), reminderMs);
+  }
+
+  /** Null if none is stored. */
+  StateSet state() {
+    return state;
+  }
+
+  long stateBytes() {
+    return stateBytes;
+  }
+
+  /** By name. Not to be changed. */
+  Map<String, ReminderSet> reminders() {
+    return reminders;
+  }
+
+  /** The messages that are not delivered, the earliest first. Not to be changed. */
+  Collection<MessageSent> outbox() {
+    return outbox.values();
+  }
+
+  long outboxBytes() {
+    return outboxBytes;
+  }
+}

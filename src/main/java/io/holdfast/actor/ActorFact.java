@@ -1,0 +1,49 @@
+package io.holdfast.actor;
+
+import io.holdfast.journal.SinceProtocol;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.Optional;
+
+/** The facts of all actors. They name no class, so a host keeps and copies actors whose classes it does not have. */
+sealed interface ActorFact {
+  /** The first protocol of the log that has actors. */
+  int PROTOCOL = 3;
+
+  /** @param version the {@code StateVersion} of the class that had the state */
+  @SinceProtocol(PROTOCOL)
+  record StateSet(long version, DictValue state) implements ActorFact {
+  }
+
+  /**
+   * @param number of its call, each time that it is delivered; ascends over all actors
+   * @param toActor whether it waits for a class that has its operation. Otherwise a missing one refuses it
+   */
+  @SinceProtocol(PROTOCOL)
+  record MessageSent(long number, ObjectCall call, boolean toActor) implements ActorFact {
+  }
+
+  /** @param error why the target has refused it; empty if it has taken it */
+  @SinceProtocol(PROTOCOL)
+  record MessageDelivered(long number, Optional<String> error) implements ActorFact {
+  }
+
+  /**
+   * @param atMs in milliseconds since 1970
+   * @param everyMs 0 if it comes once
+   */
+  @SinceProtocol(PROTOCOL)
+  record ReminderSet(String name, long atMs, long everyMs, String op, Value args) implements ActorFact {
+  }
+
+  /** It has come for the last time, or was cancelled. */
+  @SinceProtocol(PROTOCOL)
+  record ReminderEnded(String name) implements ActorFact {
+  }
+
+  /** The state and the reminders are gone. The messages stay. */
+  @SinceProtocol(PROTOCOL)
+  record Deleted() implements ActorFact {
+  }
+}

@@ -1,0 +1,201 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.MemoryJournal;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TypedProxies;
+import io.holdfast.object.ManualLoop;
+import io.holdfast.overview.ActorUse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Tests actors without Vert.x and without a host, with the same code that runs them there. When a call returns, it has
+ * run and its messages are delivered. Time passes only by {@link #advance}.
+ *
+ * <pre>{@code
+ * ActorKit<Cart> kit = ActorKit.of(CartActor.class, "42");
+ * kit.actor().add("tea", 2);
+ * assertEquals(List.of(ObjectCall.of("stock/tea", "reserve", "42", 2)), kit.sent());
+ * kit.restart().advance(Duration.ofMinutes(30));
+ * assertTrue(kit.isDeleted());
+ * }</pre>
+ *
+ * <p>Objects that the kit does not have take every message, and answer no question. {@link #stub} changes that.
+ *
+ * @param <T> the interface of the actor that is tested
+ */
+public final class ActorKit<T> {
+  private final Class<T> declaration;
+  private final String key;
+  private final String name;
+  private final ManualLoop loop = new ManualLoop();
+  private final KitHost host = new KitHost(() -> this.table, new MemoryJournal(() -> 0));
+  private final ActorClasses classes = new ActorClasses();
+  private ActorTable table;
+
+  private ActorKit(Actors actors, Class<T> declaration, String key) {
+    this.declaration = declaration;
+    this.key = key;
+    name = ActorNames.of(declaration, key);
+    classes.add(this, actors.read());
+    start(List.of());
+  }
+
+  /**
+   * A kit for the actor with this key, of a class that has a constructor without parameters.
+   *
+   * @throws IllegalArgumentException if a deployment would refuse the class
+   */
+  @SuppressWarnings("unchecked") // checked here; T is the interface that the class implements
+  public static <T> ActorKit<T> of(Class<? extends T> type, String key) {
+    if (!Actor.class.isAssignableFrom(type)) {
+      throw new IllegalArgumentException(type.getName() + " does not extend Actor; give the class of the actor");
+    }
+    Actors actors = Actors.of((Class<? extends Actor<?>>) type);
+    return of(actors, (Class<T>) actors.read().get(0).type().model().declaration(), key);
+  }
+
+  /**
+   * A kit with several classes, or with a factory. Their actors send each other messages as on a host.
+   *
+   * @param declaration the interface of the actor that is tested
+   */
+  public static <T> ActorKit<T> of(Actors actors, Class<T> declaration, String key) {
+    return new ActorKit<>(actors, declaration, key);
+  }
+
+  private void start(Collection<StoredActor> stored) {
+    loop.run(() -> table = new ActorTable(host, classes, List.of(loop), stored));
+  }
+
+  // ---------------------------------------------------------------- what happens
+
+  /** A proxy for the actor. Arguments and results are converted as on a host. */
+  public T actor() {
+    return actor(declaration, key);
+  }
+
+  /** A proxy for any actor of the kit's classes. */
+  public <O> O actor(Class<O> type, String otherKey) {
+    String target = ActorNames.of(type, otherKey);
+    return type.cast(TypedProxies.of(Recorder.model(type), (operation, arguments) -> {
+      if (!table.covers(target)) {
+        throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "
+            + "ActorKit.of(Actors.of(…), …)");
+      }
+      PromisedCall call = new PromisedCall(CallTarget.of(target), operation.name(), arguments, Caller.anonymous());
+      table.call(call);
+      return call.answer();
+    }));
+  }
+
+  /**
+   * Plays the object of this name, for messages and for questions.
+   *
+   * @param answer returns the result of a call. If it throws, the call is refused; {@code Unavailable} lets a message
+   *     wait, to be tried again as time passes
+   */
+  public ActorKit<T> stub(String object, Function<ObjectCall, ?> answer) {
+    host.stub(object, answer);
+    return this;
+  }
+
+  /** Lets time pass. Each reminder comes at its own time, and idle actors are unloaded. */
+  public ActorKit<T> advance(Duration time) {
+    loop.advance(time);
+    return this;
+  }
+
+  /** Does what a restart of the host does: all that was not stored is forgotten. Proxies go on to work. */
+  public ActorKit<T> restart() {
+    start(stop());
+    return this;
+  }
+
+  /** Restarts with other classes, for example with their next versions. */
+  public ActorKit<T> restart(Actors next) {
+    List<ActorClass> read = next.read();
+    List<StoredActor> stored = stop();
+    classes.add(this, read);
+    start(stored);
+    return this;
+  }
+
+  private List<StoredActor> stop() {
+    StoredActor.Replay replay = new StoredActor.Replay(session -> true);
+    List<StoredActor> stored = new ArrayList<>();
+    Replica.Capture all = table.capture();
+    for (Optional<Captured> next = all.next().result(); next.isPresent(); next = all.next().result()) {
+      Captured state = next.get();
+      StoredActor actor = replay.add(state.made());
+      actor.replay(runtime -> StoredActor.unpack(state, runtime));
+      stored.add(actor);
+    }
+    table.close(new Unavailable("the kit was restarted; call again"));
+    return stored;
+  }
+
+  // ---------------------------------------------------------------- what has happened
+
+  /** The time on the kit's clock. It begins at midnight, UTC, on 1 January 2025. */
+  public Instant now() {
+    return Instant.ofEpochMilli(loop.wallMs());
+  }
+
+  /** The messages of all actors that have left so far, each once, the earliest first. */
+  public List<ObjectCall> sent() {
+    return host.sent();
+  }
+
+  /**
+   * The stored state of the actor; empty if it has none.
+   *
+   * @param record the class of the state, as it was stored
+   */
+  public <S extends Record> Optional<S> state(Class<S> record) {
+    StateSet stored = data().state();
+    List<S> read = new ArrayList<>(1);
+    if (stored != null) {
+      StateModel form = StateModel.ofActor(record, record);
+      form.read(form.version(), stored.state(), null, state -> read.add(record.cast(state)));
+    }
+    return read.stream().findAny();
+  }
+
+  /** When the reminders of the actor come next, by their names. */
+  public Map<String, Instant> reminders() {
+    Map<String, Instant> times = new TreeMap<>();
+    data().reminders().forEach((reminder, set) -> times.put(reminder, Instant.ofEpochMilli(set.atMs())));
+    return times;
+  }
+
+  /** Whether the actor has neither a state nor a reminder: it has deleted itself, or has never stored anything. */
+  public boolean isDeleted() {
+    return data().state() == null && data().reminders().isEmpty();
+  }
+
+  /** What {@code holdfast top} would show of the actor's type: messages that wait, and those that have failed. */
+  public ActorUse use() {
+    return table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
+  }
+
+  private ActorData data() {
+    return table.dataOf(name).result();
+  }
+}

@@ -1,0 +1,359 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorData.Summary;
+import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.JournalRecord.Dropped;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.object.Clock;
+import io.holdfast.object.JointTurn;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.SessionLedger;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The actors of one event loop. It loads them for their calls, reminders and messages, and unloads the idle ones. All
+ * of that happens on the loop, so no call can meet an actor that is being unloaded. One timer serves all of them.
+ */
+final class ActorShard {
+  /** An actor is unloaded when nobody has used it for so long. */
+  static final long IDLE_MS = 5_000;
+  /** Of a reminder that cannot run. */
+  static final long LONGEST_RETRY_MS = 30_000;
+  /** With more, those that were used longest ago are unloaded sooner. */
+  private static final int MOST_LOADED = 16_384;
+  private static final long FIRST_RETRY_MS = 250;
+  /** Somebody may set the wall clock, so look at it again after this time. */
+  private static final long LONGEST_SLEEP_MS = 10_000;
+  /** So many actors are looked at before others on the event loop get their turn. */
+  private static final int AT_ONCE = 256;
+  /** Actors whose reminders wait for the journal. A million that are due at once must not all be loaded. */
+  private static final int MOST_REMINDED = 1_024;
+  /** One call of so many, a power of two, is timed. */
+  private static final int TIMED_OF = 16;
+
+  private final ActorTable table;
+  private final Loop loop;
+  private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
+  private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
+      .thenComparingLong(cell -> cell.incarnation));
+  private final Set<ActorCell> reminded = new HashSet<>();
+  private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
+  private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
+  private Clock.Timer timer; // null if none is set
+  private long timerMs;
+  private int calls;
+
+  ActorShard(ActorTable table, Loop loop) {
+    this.table = table;
+    this.loop = loop;
+  }
+
+  ActorTable table() {
+    return table;
+  }
+
+  Loop loop() {
+    return loop;
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  void call(Call call) {
+    LoadedActor actor;
+    try {
+      table.requireOpen();
+      LoadedActor there = loaded.get(call.target().name());
+      actor = there != null ? use(there) : load(table.findOrAdd(call.target().name(), this));
+      requireAllowed(call, actor);
+    } catch (HoldfastException refused) {
+      call.fail(refused);
+      return;
+    }
+    loop.trace(call, actor.cell.counts.type);
+    actor.meter().called(call.operation());
+    if ((++calls & TIMED_OF - 1) != 0) {
+      actor.runtime.call(call);
+      return;
+    }
+    long began = System.nanoTime();
+    actor.runtime.call(call);
+    actor.meter().timed(call.operation(), System.nanoTime() - began);
+  }
+
+  private void requireAllowed(Call call, LoadedActor actor) {
+    OperationModel common = ObjectOperations.MODEL.find(call.operation());
+    Caller caller = call.caller();
+    if (call.operation().equals(JointTurn.OPERATION)) {
+      throw ActorTable.takesNoBatch(actor.name());
+    } else if (call.operation().equals("expire_after")) {
+      throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
+          + "calls delete()");
+    } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)) {
+      throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
+    } else if (common != null && !common.reads() && call instanceof AskCall) {
+      throw AskCall.changes(call.data());
+    } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
+        && table.host().sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed
+      throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
+          + "answer, so it was not run. Use a new number for each call");
+    }
+    if (call.guard() != null) { // its token is a fact
+      if (table.journal().protocol() < ActorFact.PROTOCOL) {
+        throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
+            + "cluster have; 'holdfast cluster status' lists them");
+      }
+      actor.store();
+    }
+  }
+
+  // ---------------------------------------------------------------- loading and unloading
+
+  /** The actor with its runtime, and with the class that is deployed now. */
+  LoadedActor load(ActorCell cell) {
+    LoadedActor there = loaded.get(cell.name);
+    return there != null ? use(there) : load(cell, lastRemoval.succeeded() ? Future.succeededFuture() : lastRemoval);
+  }
+
+  private LoadedActor load(ActorCell cell, Future<Void> earlier) {
+    if (loaded.size() >= MOST_LOADED) {
+      unloadEldest(2, Long.MAX_VALUE);
+    }
+    LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
+    actor.usedMs = loop.nowMs();
+    loaded.put(cell.name, actor);
+    cell.counts.loaded.incrementAndGet();
+    wakeIn(IDLE_MS);
+    return actor;
+  }
+
+  private LoadedActor use(LoadedActor actor) {
+    actor.usedMs = loop.nowMs();
+    if (actor.code() == table.classes().find(actor.cell.counts.type) || actor.isBusy()) {
+      return actor;
+    }
+    Future<Void> earlier = actor.runtime.lastKept();
+    unload(actor, actor.capture());
+    return load(actor.cell, earlier);
+  }
+
+  private void unload(LoadedActor actor, Captured state) {
+    actor.cell.idle = actor.cell.isStored ? state : null;
+    forget(actor.cell);
+    actor.runtime.end(new Unavailable("another class of '" + actor.name() + "' was deployed; repeat the call"));
+  }
+
+  private void forget(ActorCell cell) {
+    if (loaded.remove(cell.name) != null) {
+      cell.counts.loaded.decrementAndGet();
+    }
+  }
+
+  /** Looks at so many actors that were last used before that time. @return whether there may be more */
+  private boolean unloadEldest(int most, long beforeMs) {
+    for (int left = Math.min(most, loaded.size()); left > 0; left--) {
+      LoadedActor eldest = loaded.values().iterator().next();
+      if (eldest.usedMs >= beforeMs) {
+        return false;
+      }
+      if (eldest.isIdle() && eldest.runtime.references().stream().noneMatch(Names::isAnonymous)) {
+        rest(eldest); // the host keeps anonymous objects only for the references of loaded ones
+      } else {
+        use(loaded.get(eldest.name()));
+      }
+    }
+    return !loaded.isEmpty();
+  }
+
+  /** Unloads an idle actor. One that has nothing is removed, as soon as nobody can repeat a call that it remembers. */
+  private void rest(LoadedActor actor) {
+    ActorCell cell = actor.cell;
+    SessionLedger sessions = table.host().sessions();
+    boolean getsMessages = table.relay().hasMessagesFor(cell.name);
+    Captured state = StoredActor.withSessions(actor.capture(), session ->
+        session.equals(Caller.OF_MESSAGES) ? getsMessages : !sessions.isOver(session));
+    unload(actor, state);
+    if (!cell.isStored) {
+      remove(cell, lastRemoval);
+    } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
+      remove(cell, table.journal().append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
+    } else if (state.facts().length == 0) {
+      plan(cell, loop.wallMs() + LONGEST_RETRY_MS);
+    }
+  }
+
+  /** @param durable completes when the journal has the end of the actor */
+  void remove(ActorCell cell, Future<Void> durable) {
+    lastRemoval = durable;
+    cell.isRemoved = true;
+    forget(cell);
+    due.remove(cell);
+    withoutClass.remove(cell);
+    cell.count(Summary.NOTHING);
+    table.remove(cell);
+  }
+
+  /** The host is short of memory. */
+  void unloadAll() {
+    unloadEldest(loaded.size(), Long.MAX_VALUE);
+  }
+
+  /** The actor for a snapshot; empty if the journal does not have it. */
+  Optional<Captured> capture(ActorCell cell) {
+    if (cell.isRemoved || !cell.isStored) {
+      return Optional.empty();
+    }
+    return Optional.of(cell.idle != null ? cell.idle : use(loaded.get(cell.name)).capture());
+  }
+
+  /** Adds the names of the objects that loaded actors refer to. */
+  void references(Map<String, Set<String>> byActor) {
+    loaded.forEach((name, actor) -> byActor.put(name, actor.runtime.references()));
+  }
+
+  /** Ends the calls that wait, for this reason. */
+  void close(HoldfastException reason) {
+    if (timer != null) {
+      timer.stop();
+    }
+    List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
+    loaded.clear();
+    due.clear();
+    withoutClass.clear();
+  }
+
+  // ---------------------------------------------------------------- reminders
+
+  /** Takes over actors from the journal. One that has nothing is loaded once, in order to be removed. */
+  void begin(Iterator<ActorCell> cells) {
+    for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
+      ActorCell cell = cells.next();
+      plan(cell, cell.exists() ? cell.summary().reminderMs() : loop.wallMs());
+    }
+    if (cells.hasNext() && table.isOpen()) {
+      loop.run(() -> begin(cells));
+    }
+  }
+
+  /** The reminders of the actor may have changed. */
+  void planReminder(ActorCell cell) {
+    plan(cell, cell.summary().reminderMs());
+  }
+
+  /** Looks at the actor at that time, at the latest. Most reminders are put off again and again: that costs nothing. */
+  private void plan(ActorCell cell, long atMs) {
+    if (atMs < cell.dueMs && !cell.isRemoved && !reminded.contains(cell)) {
+      due.remove(cell);
+      cell.dueMs = atMs;
+      due.add(cell);
+      wakeIn(atMs - loop.wallMs());
+    }
+  }
+
+  void classesChanged() {
+    withoutClass.forEach(this::planReminder);
+    withoutClass.clear();
+  }
+
+  private void wakeIn(long delayMs) {
+    long ms = Math.max(1, Math.min(delayMs, LONGEST_SLEEP_MS));
+    long atMs = loop.nowMs() + ms;
+    if ((timer == null || atMs < timerMs) && table.isOpen()) {
+      if (timer != null) {
+        timer.stop();
+      }
+      timerMs = atMs;
+      timer = loop.after(ms, () -> {
+        timer = null;
+        work();
+      });
+    }
+  }
+
+  private void work() {
+    if (!table.isOpen()) {
+      return;
+    }
+    long wallMs = loop.wallMs();
+    for (int left = AT_ONCE; left > 0 && mayRemind() && due.first().dueMs <= wallMs; left--) {
+      ActorCell cell = due.pollFirst();
+      cell.dueMs = ActorData.NEVER;
+      look(cell, wallMs);
+    }
+    if (mayRemind()) {
+      wakeIn(due.first().dueMs - wallMs);
+    }
+    if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
+      wakeIn(1);
+    } else if (!loaded.isEmpty()) {
+      wakeIn(Math.max(IDLE_MS / 10, loaded.values().iterator().next().usedMs + IDLE_MS - loop.nowMs()));
+    }
+  }
+
+  private boolean mayRemind() {
+    return !due.isEmpty() && reminded.size() < MOST_REMINDED;
+  }
+
+  private void look(ActorCell cell, long wallMs) {
+    if (!cell.exists()) {
+      load(cell);
+    } else if (cell.summary().reminderMs() > wallMs) {
+      planReminder(cell);
+    } else if (table.classes().find(cell.counts.type) == null) {
+      withoutClass.add(cell);
+    } else {
+      remind(load(cell), wallMs);
+    }
+  }
+
+  private void remind(LoadedActor actor, long wallMs) {
+    ActorCell cell = actor.cell;
+    List<ReminderCall> calls = actor.object().data().reminders().values().stream()
+        .filter(reminder -> reminder.atMs() <= wallMs).sorted(Comparator.comparingLong(ReminderSet::atMs))
+        .map(reminder -> new ReminderCall(cell.name, reminder)).toList();
+    reminded.add(cell);
+    calls.forEach(this::call);
+    Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
+      reminded.remove(cell);
+      planAgain(cell, calls.stream().filter(call -> call.answer().failed() && !call.madeFacts()).findFirst());
+      if (mayRemind()) {
+        wakeIn(due.first().dueMs - loop.wallMs());
+      }
+    }));
+  }
+
+  /** @param delayed a reminder that could not run, and is still there */
+  private void planAgain(ActorCell cell, Optional<ReminderCall> delayed) {
+    if (delayed.isEmpty()) {
+      if (cell.delays > 0) {
+        cell.counts.caughtUp();
+      }
+      cell.delays = 0;
+      planReminder(cell);
+      return;
+    }
+    ReminderSet late = delayed.get().due();
+    cell.counts.delayed(loop.nowMs(), loop.wallMs() - late.atMs(), "The reminder '" + late.name() + "' of '" + cell.name
+        + "' cannot run: " + ActorObject.shown((HoldfastException) delayed.get().answer().cause()));
+    long pauseMs = Math.min(FIRST_RETRY_MS << cell.delays, LONGEST_RETRY_MS);
+    cell.delays += (byte) (pauseMs < LONGEST_RETRY_MS ? 1 : 0);
+    plan(cell, loop.wallMs() + pauseMs);
+  }
+}

@@ -1,0 +1,101 @@
+package io.holdfast.actor;
+
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Classes of actors, as something that Vert.x deploys. While it is deployed, the host of that Vert.x instance runs
+ * their actors. Immutable.
+ *
+ * <pre>{@code
+ * vertx.deployVerticle(Actors.of(StockActor.class).and(CartActor.class, () -> new CartActor(prices)));
+ * }</pre>
+ *
+ * <p>It can be deployed before the host starts, or after. In a cluster, deploy it on every host that votes: the leader
+ * runs all actors. Undeploying it removes no actor. Their calls are {@code Unavailable} until a class is deployed
+ * again. If two deployments have a class of the same type, the later one counts.
+ */
+public final class Actors implements Deployable {
+  private final List<Supplier<ActorClass>> classes; // reading one takes too long for an event loop
+
+  private Actors(List<Supplier<ActorClass>> classes) {
+    this.classes = classes;
+  }
+
+  /** Classes that have a constructor without parameters. */
+  @SafeVarargs
+  public static Actors of(Class<? extends Actor<?>>... classes) {
+    Actors all = new Actors(List.of());
+    for (Class<? extends Actor<?>> one : classes) {
+      all = all.and(one);
+    }
+    return all;
+  }
+
+  /**
+   * A class whose instances a factory makes, for example to give them a database client.
+   *
+   * @param factory makes a new instance whenever an actor is loaded; runs on an event loop
+   */
+  public static <A extends Actor<?>> Actors of(Class<A> type, Supplier<A> factory) {
+    return of().and(type, factory);
+  }
+
+  /** These classes, and one more. */
+  public Actors and(Class<? extends Actor<?>> type) {
+    return with(() -> new ActorClass(type, ActorClass.constructorOf(type)));
+  }
+
+  /** These classes, and one more, as in {@link #of(Class, Supplier)}. */
+  public <A extends Actor<?>> Actors and(Class<A> type, Supplier<A> factory) {
+    Objects.requireNonNull(factory, "factory");
+    return with(() -> new ActorClass(type, factory));
+  }
+
+  private Actors with(Supplier<ActorClass> more) {
+    return new Actors(Stream.concat(classes.stream(), Stream.of(more)).toList());
+  }
+
+  /**
+   * Checks the classes as a deployment does.
+   *
+   * @return the names of their types
+   * @throws IllegalArgumentException if a class breaks a rule; the message names the method and says what to change
+   */
+  public List<String> types() {
+    return read().stream().map(ActorClass::name).toList();
+  }
+
+  List<ActorClass> read() {
+    Map<String, ActorClass> byType = new LinkedHashMap<>();
+    for (Supplier<ActorClass> each : classes) {
+      ActorClass read = each.get();
+      ActorClass other = byType.put(read.name(), read);
+      if (other != null) {
+        throw new IllegalArgumentException(other + " and " + read + " are both of the type '" + read.name()
+            + "'; deploy one, or give their interfaces different names in @SharedType");
+      }
+    }
+    return List.copyOf(byType.values());
+  }
+
+  /** Fails as {@link #types} does. */
+  @Override
+  public Future<?> deploy(Context context) {
+    return context.executeBlocking(this::read, false)
+        .onSuccess(read -> ActorClasses.of(context.owner()).add(context, read));
+  }
+
+  @Override
+  public Future<?> undeploy(Context context) {
+    ActorClasses.of(context.owner()).remove(context);
+    return Future.succeededFuture();
+  }
+}

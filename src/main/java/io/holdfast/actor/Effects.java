@@ -1,0 +1,224 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.ReminderEnded;
+import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.StateModel.Written;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * What one operation of an actor wants to change and send. None of it is a fact before the operation has succeeded, so
+ * there is nothing to undo when it fails.
+ */
+final class Effects {
+  static final int MOST_MESSAGES = 10_000;
+  static final int MOST_OUTBOX_BYTES = 16 << 20;
+  static final int MOST_REMINDERS = 1_000;
+  /** Of a message or a reminder, as JSON. */
+  static final int MOST_CALL_BYTES = 1 << 20;
+  private static final int LONGEST_REMINDER_NAME = 200;
+  private static final long SHORTEST_PERIOD_MS = 100;
+  /** The year 2286. A later time is a mistake, such as one in microseconds. */
+  private static final long LATEST_MS = 9_999_999_999_999L;
+
+  private final ActorData data;
+  private final StateModel form;
+  private final Supplier<Object> initial;
+  private Object state;
+  private Written before; // the state that needs no fact
+  private Written after; // null until the facts are made
+  private boolean isSet;
+  private boolean isDeleted;
+  private final List<MessageSent> messages = new ArrayList<>(0); // without their numbers
+  private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
+
+  /** A record of the state, and the same as the journal would get it. */
+  record Loaded(Object state, Written written) {
+  }
+
+  Effects(ActorData data, StateModel form, Loaded loaded, Supplier<Object> initial) {
+    this.data = data;
+    this.form = form;
+    this.initial = initial;
+    state = loaded.state();
+    before = loaded.written();
+  }
+
+  // ---------------------------------------------------------------- what the actor does
+
+  Object state() {
+    return state;
+  }
+
+  void setState(Object next) {
+    state = next;
+    isSet = true;
+  }
+
+  void delete() {
+    state = initial.get();
+    before = form.write(this::state);
+    isSet = false;
+    isDeleted = true;
+    reminders.clear();
+  }
+
+  void send(ObjectCall call, boolean toActor) {
+    if (call.object().isEmpty() || call.op().equals("drop") || call.op().startsWith("$")) {
+      throw new BadArguments("an actor cannot send '" + HoldfastException.shortened(call.op()) + "' to '"
+          + HoldfastException.shortened(call.object()) + "', because no object could remember that it has come; "
+          + "send calls of objects, other than drop");
+    }
+    Arguments.of(call.args());
+    messages.add(storable(new MessageSent(0, call, toActor), call));
+  }
+
+  void remindEvery(String name, long atMs, long everyMs, ObjectCall call) {
+    if (everyMs < SHORTEST_PERIOD_MS) {
+      throw new BadArguments("the period of a reminder is " + SHORTEST_PERIOD_MS + " ms or more, not " + everyMs);
+    }
+    remind(name, atMs, everyMs, call);
+  }
+
+  void remind(String name, long atMs, long everyMs, ObjectCall call) {
+    if (name.isEmpty() || name.length() > LONGEST_REMINDER_NAME) {
+      throw new BadArguments("the name of a reminder has 1 to " + LONGEST_REMINDER_NAME + " characters, not "
+          + name.length());
+    } else if (atMs > LATEST_MS) {
+      throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
+    }
+    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call));
+  }
+
+  /** Null if there is none. */
+  ReminderSet reminder(String name) {
+    return reminders.containsKey(name) ? reminders.get(name) : stored(name);
+  }
+
+  private ReminderSet stored(String name) {
+    return isDeleted ? null : data.reminders().get(name);
+  }
+
+  void cancelReminder(String name) {
+    reminders.put(name, null);
+  }
+
+  /** The reminder has come. The operation that it calls may set it anew. */
+  void came(ReminderSet due, long nowMs) {
+    reminders.put(due.name(), next(due, nowMs));
+  }
+
+  /** The reminder after it has come; null if it comes once. */
+  static ReminderSet next(ReminderSet due, long nowMs) {
+    long everyMs = due.everyMs();
+    return everyMs == 0 ? null : new ReminderSet(due.name(),
+        due.atMs() + (Math.max(0, nowMs - due.atMs()) / everyMs + 1) * everyMs, everyMs, due.op(), due.args());
+  }
+
+  /** What the journal cannot write would break the actor, so it is tried here. */
+  private static <F extends ActorFact> F storable(F fact, ObjectCall call) {
+    long bytes = ActorData.weigh(fact);
+    try {
+      bytes = bytes > MOST_OUTBOX_BYTES ? bytes : ActorObject.STORED.facts().encode(fact).length;
+    } catch (RuntimeException e) {
+      throw new BadArguments("the arguments for " + call.object() + "." + call.op() + " cannot be kept: "
+          + e.getMessage());
+    }
+    if (bytes > MOST_CALL_BYTES) {
+      throw new TooLarge("the call of " + call.object() + "." + call.op() + " has " + bytes + " bytes, and the limit "
+          + "for a message or a reminder is " + MOST_CALL_BYTES + "; keep large data in a dict, and pass its key");
+    }
+    return fact;
+  }
+
+  // ---------------------------------------------------------------- what becomes of it
+
+  /**
+   * The facts, of which the messages have no numbers yet. The state is compared, so a change inside one of its lists
+   * counts as {@link #setState} does.
+   *
+   * @throws HoldfastException if the state cannot be stored, or there would be too many reminders
+   */
+  List<ActorFact> facts() {
+    List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
+    if (isDeleted && (data.state() != null || !data.reminders().isEmpty())) {
+      facts.add(new Deleted());
+    }
+    after = form.write(this::state);
+    if (!after.isSameAs(before) || isSet && (isDeleted || data.state() == null)) {
+      facts.add(new StateSet(form.version(), form.requireStorable(after).parts()));
+    }
+    int count = isDeleted ? 0 : data.reminders().size();
+    for (Map.Entry<String, ReminderSet> changed : reminders.entrySet()) {
+      boolean wasThere = stored(changed.getKey()) != null;
+      if (changed.getValue() != null) {
+        facts.add(changed.getValue());
+        count += wasThere ? 0 : 1;
+      } else if (wasThere) {
+        facts.add(new ReminderEnded(changed.getKey()));
+        count--;
+      }
+    }
+    if (count > MOST_REMINDERS) {
+      throw new TooLarge("an actor has at most " + MOST_REMINDERS + " reminders, not " + count
+          + "; cancel some, or keep the times in the state and set one reminder for the earliest");
+    }
+    facts.addAll(messages);
+    return facts;
+  }
+
+  /** The state after {@link #facts}. */
+  Loaded loaded() {
+    return new Loaded(state, after);
+  }
+
+  /**
+   * @param times how many outboxes it may fill
+   * @throws HoldfastException if the outbox has no room for the messages
+   */
+  void requireRoomInOutbox(String actor, int times) {
+    long bytes = 0;
+    for (MessageSent message : messages) {
+      bytes += ActorData.weigh(message);
+    }
+    String limit = MOST_MESSAGES + " messages or " + MOST_OUTBOX_BYTES + " bytes";
+    if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
+      throw new TooLarge("an operation of '" + actor + "' has sent " + messages.size() + " messages of " + bytes
+          + " bytes, and its outbox takes " + limit + "; send the rest in a later operation");
+    } else if (!messages.isEmpty() && (data.outbox().size() + messages.size() > times * MOST_MESSAGES
+        || data.outboxBytes() + bytes > (long) times * MOST_OUTBOX_BYTES)) {
+      throw new Unavailable("the outbox of '" + actor + "' is full, at " + limit + ": its earliest message waits for '"
+          + data.outbox().iterator().next().call().object() + "'. The call had no effect; try again later");
+    }
+  }
+
+  /** Whether these facts make the actor larger. */
+  boolean grows(List<ActorFact> facts) {
+    long more = isDeleted ? -data.summary().bytes() + data.outboxBytes() : 0;
+    for (ActorFact fact : facts) {
+      if (fact instanceof StateSet) {
+        more += ActorData.weigh(fact) - (isDeleted ? 0 : data.stateBytes());
+      } else if (fact instanceof ReminderSet set) {
+        more += ActorData.weigh(fact) - ActorData.weigh(stored(set.name()));
+      } else if (fact instanceof ReminderEnded ended) {
+        more -= ActorData.weigh(stored(ended.name()));
+      } else {
+        more += ActorData.weigh(fact);
+      }
+    }
+    return more > 0;
+  }
+}

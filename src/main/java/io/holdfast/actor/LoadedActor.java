@@ -1,0 +1,238 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.CallData;
+import io.holdfast.model.Origin;
+import io.holdfast.object.CallMeter;
+import io.holdfast.object.Clock;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectEnvironment;
+import io.holdfast.object.ObjectLimits;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+
+/**
+ * An actor while it is in use. It is to the actor's {@link ObjectRuntime} what a verticle is to that of another object,
+ * but shares the event loop of its {@link ActorShard}. Everything here runs on that loop.
+ */
+final class LoadedActor implements ObjectEnvironment {
+  final ActorCell cell;
+  final ObjectRuntime runtime;
+  long usedMs;
+  private final ActorTable table;
+  private final Loop loop;
+  private final ActorClass code; // null if no class of its type is deployed
+  private final String key;
+  private final ActorObject object = new ActorObject();
+  private final CallMeter meter;
+  private List<MessageRelay.Message> unreleased; // sent in the present task; null for none
+
+  /** @param earlier no answer leaves before this is durable */
+  LoadedActor(ActorCell cell, ActorClass code, Future<Void> earlier) {
+    this.cell = cell;
+    this.code = code;
+    table = cell.shard.table();
+    loop = cell.shard.loop();
+    key = ActorNames.key(cell.name);
+    meter = code == null ? CallMeter.NONE : table.host().meter(code.type());
+    object.runsIn(this);
+    runtime = new ObjectRuntime(cell.name, cell.incarnation, code == null ? ActorObject.STORED : code.type(),
+        ActorTable.NO_OPTIONS, object, this);
+    if (cell.idle != null) {
+      StoredActor.unpack(cell.idle, runtime);
+    }
+    cell.idle = null;
+    runtime.after(earlier);
+    runtime.begin();
+  }
+
+  String name() {
+    return cell.name;
+  }
+
+  String key() {
+    return key;
+  }
+
+  /** Null if no class of its type is deployed. */
+  ActorClass code() {
+    return code;
+  }
+
+  ActorObject object() {
+    return object;
+  }
+
+  /** Whether it does something that would be lost if it were unloaded. */
+  boolean isBusy() {
+    return runtime.isBusy() || unreleased != null || runtime.whyEnded() != null; // a broken one has no state to keep
+  }
+
+  /** Whether nobody would notice if it were unloaded. */
+  boolean isIdle() {
+    return !isBusy() && !runtime.hasWaitingCallers() && runtime.lastKept().succeeded();
+  }
+
+  /** The actor as a snapshot has it. */
+  Captured capture() {
+    return runtime.whyEnded() != null ? Captured.asItWasKept(cell.made())
+        : StoredActor.pack(cell.made(), runtime.capture());
+  }
+
+  // ---------------------------------------------------------------- a turn changes the actor
+
+  /**
+   * @param grows whether the change makes the actor larger
+   * @throws HoldfastException if there is no room for that
+   */
+  void requireRoom(BooleanSupplier grows) {
+    String ofHost = table.host().refusalOfGrowth();
+    String ofLimits = cell.exists() ? null : table.host().refusalOfObject();
+    ofLimits = ofLimits == null ? cell.refusalOfQuotas() : ofLimits;
+    if ((ofHost != null || ofLimits != null) && grows.getAsBoolean()) {
+      String refused = "'" + cell.name + "' was not changed: ";
+      throw ofHost != null ? new Unavailable(refused + ofHost) : new TooLarge(refused + ofLimits);
+    }
+  }
+
+  /** Before the first fact, the journal gets the record of the creation. If that fails, so do all later records. */
+  void store() {
+    if (!cell.isStored) {
+      cell.isStored = true;
+      journal().append(cell.made(), replyContext());
+    }
+  }
+
+  /** Gives a message its number. It leaves when its turn is durable. */
+  MessageSent send(MessageSent unnumbered) {
+    if (unreleased == null) {
+      unreleased = new ArrayList<>(2);
+      run(this::release); // the turn is over then
+    }
+    MessageRelay.Message message = table.relay().add(cell, unnumbered);
+    unreleased.add(message);
+    return message.fact;
+  }
+
+  private void release() {
+    List<MessageRelay.Message> sent = unreleased;
+    unreleased = null;
+    if (runtime.whyEnded() == null) {
+      runtime.lastKept().onSuccess(durable -> table.relay().release(sent));
+    }
+  }
+
+  void changed() {
+    cell.count(object.data().summary());
+    cell.shard.planReminder(cell);
+  }
+
+  void failed(String what) {
+    cell.counts.failed(loop.nowMs(), what);
+  }
+
+  // ---------------------------------------------------------------- other objects
+
+  /** @throws NoSuchObject if no class of that actor is deployed */
+  String requireClassOf(String actor) {
+    return table.requireClassOf(actor);
+  }
+
+  /** Completes in the name of the operation that asks, so that its further calls are known as its own. */
+  Future<Value> ask(CallData question) {
+    Promise<Value> answer = Promise.promise();
+    table.ask(question).onComplete(done -> run(() -> {
+      Runnable leave = enter(question.origin());
+      try {
+        answer.handle(done);
+      } finally {
+        leave.run();
+      }
+    }));
+    return answer.future();
+  }
+
+  // ---------------------------------------------------------------- ObjectEnvironment
+
+  @Override
+  public Clock clock() {
+    return loop;
+  }
+
+  @Override
+  public Journal journal() {
+    return table.journal();
+  }
+
+  @Override
+  public ReplyContext replyContext() {
+    return loop.replies();
+  }
+
+  @Override
+  public SessionLedger sessions() {
+    return table.host().sessions();
+  }
+
+  @Override
+  public ObjectLimits limits() {
+    return table.host().limits();
+  }
+
+  @Override
+  public void run(Runnable task) {
+    loop.run(task);
+  }
+
+  @Override
+  public Runnable enter(Origin operation) {
+    return loop.enter(operation);
+  }
+
+  @Override
+  public <T> Future<T> runOnWorker(Callable<T> blocking) {
+    throw new IllegalStateException("actors run on event loops only");
+  }
+
+  @Override
+  public long newToken() {
+    return table.host().journal().newNumber();
+  }
+
+  @Override
+  public CallMeter meter() {
+    return meter;
+  }
+
+  @Override
+  public boolean shortOfMemory() {
+    return table.host().refusalOfGrowth() != null;
+  }
+
+  @Override
+  public void stateIsUnfit(String why) {
+    table.unfit().note(cell.counts.type, cell.name, why);
+  }
+
+  @Override
+  public Future<Void> drop() {
+    table.relay().forget(cell, object.data().outbox());
+    cell.shard.remove(cell, runtime.lastKept());
+    return Future.succeededFuture();
+  }
+}

@@ -1,0 +1,348 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.object.Clock;
+import io.holdfast.overview.Overview.Event;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Delivers the messages in the outboxes of all actors. Thread-safe.
+ *
+ * <p><b>Once.</b> A message is a numbered call in the session {@link Caller#OF_MESSAGES}, so its target remembers the
+ * answer as it does a client's. The number is in the sender's fact, and is the same after a crash. Each call tells the
+ * target the lowest number that may still come to it, so the target forgets the answers below.
+ *
+ * <p><b>In order.</b> The messages of one sender to one target are a {@link Lane}. They leave in rounds, and the next
+ * round begins when the sender has stored the outcome of this one. Within a round, a message runs only if the one
+ * before it has changed the target. Any other may have to be repeated, and must not be overtaken.
+ */
+final class MessageRelay {
+  private static final int LONGEST_ROUND = 256;
+  /** To one target: well below the answers that it keeps for a session. */
+  private static final int MOST_UNDER_WAY = 2_048;
+  private static final long FIRST_PAUSE_MS = 20;
+  private static final long LONGEST_PAUSE_MS = 1_000;
+  /** Targets that are looked at for the operator. */
+  private static final int MOST_LOOKED_AT = 10_000;
+
+  /** A message that is not delivered, or whose sender has not stored that yet. */
+  static final class Message {
+    final MessageSent fact;
+    private final Lane lane;
+    private final long sinceMs;
+    private boolean isDurable;
+
+    private Message(MessageSent fact, Lane lane, long sinceMs) {
+      this.fact = fact;
+      this.lane = lane;
+      this.sinceMs = sinceMs;
+    }
+  }
+
+  /** The messages of one sender to one target. There is at least one. */
+  private static final class Lane {
+    private final ActorCell sender;
+    private final Target target;
+    private final Deque<Message> messages = new ArrayDeque<>(2);
+    private int round = 4; // how many leave next; grows while all of them run
+    private boolean isUnderWay;
+
+    Lane(ActorCell sender, Target target) {
+      this.sender = sender;
+      this.target = target;
+    }
+
+    long first() {
+      return messages.element().fact.number();
+    }
+  }
+
+  /** An object for which there are messages. */
+  private static final class Target {
+    private final String name;
+    private final Map<ActorCell, Lane> lanes = new HashMap<>(2);
+    private final TreeSet<Lane> byAge = new TreeSet<>(Comparator.comparingLong(Lane::first));
+    private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::first));
+    private int underWay;
+    private boolean pauses;
+    private long pauseMs; // 0 if the latest round has delivered something
+    private String trouble; // why it has not
+
+    Target(String name) {
+      this.name = name;
+    }
+  }
+
+  /** One attempt to deliver a message. */
+  private final class Attempt extends PromisedCall {
+    private final MessageSent message;
+    private final Attempt before; // in its round; null for the first
+
+    Attempt(MessageSent message, long floor, Attempt before) {
+      super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
+          new Caller(Caller.OF_MESSAGES, "", message.number(), floor));
+      this.message = message;
+      this.before = before;
+    }
+
+    @Override
+    public HoldfastException refusalOfTurn() {
+      return before == null || before.madeFacts() ? null : new Unavailable("an earlier message comes first");
+    }
+
+    /** Null if the target has taken the message. */
+    HoldfastException failure() {
+      return (HoldfastException) answer().cause();
+    }
+
+    /** Whether the target has taken or refused the message. Otherwise it may take it later. */
+    boolean isFinal() {
+      boolean lacksClass = failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation;
+      return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
+    }
+
+    MessageRelay relay() {
+      return MessageRelay.this;
+    }
+  }
+
+  private record Round(Lane lane, List<Attempt> attempts) {
+  }
+
+  private final ActorHost host;
+  private final Clock clock;
+  private final Map<String, Target> targets = new LinkedHashMap<>(); // guarded by this, as is all within them
+  private boolean hasStarted; // guarded by this
+  private volatile boolean closed;
+
+  MessageRelay(ActorHost host, Clock clock) {
+    this.host = host;
+    this.clock = clock;
+  }
+
+  // ---------------------------------------------------------------- messages come
+
+  /** Numbers a new message. It is noted in the same step, or a later one could tell the target too high a floor. */
+  synchronized Message add(ActorCell sender, MessageSent unnumbered) {
+    return note(sender, new MessageSent(host.journal().newNumber(), unnumbered.call(), unnumbered.toActor()));
+  }
+
+  /** Notes a message from the journal. Those of one sender come in their order. */
+  synchronized void restore(ActorCell sender, MessageSent message) {
+    durable(note(sender, message));
+  }
+
+  private Message note(ActorCell sender, MessageSent fact) {
+    Target target = targets.computeIfAbsent(fact.call().object(), Target::new);
+    Lane lane = target.lanes.computeIfAbsent(sender, first -> new Lane(sender, target));
+    Message message = new Message(fact, lane, clock.nowMs());
+    lane.messages.add(message);
+    if (lane.messages.size() == 1) {
+      target.byAge.add(lane);
+    }
+    sender.counts.waiting.incrementAndGet();
+    return message;
+  }
+
+  private void durable(Message message) {
+    message.isDurable = true;
+    offer(message.lane);
+  }
+
+  private static void offer(Lane lane) {
+    if (!lane.isUnderWay && !lane.messages.isEmpty() && lane.messages.element().isDurable) {
+      lane.target.ready.add(lane);
+    }
+  }
+
+  /** All messages of the journal are known, so the floors are true. */
+  void start() {
+    List<Target> all;
+    synchronized (this) {
+      hasStarted = true;
+      all = List.copyOf(targets.values());
+    }
+    all.forEach(this::deliver);
+  }
+
+  /** The turns that have sent these messages are durable. */
+  void release(List<Message> messages) {
+    synchronized (this) {
+      messages.forEach(this::durable);
+    }
+    Target latest = null;
+    for (Message message : messages) {
+      if (message.lane.target != latest) {
+        latest = message.lane.target;
+        deliver(latest);
+      }
+    }
+  }
+
+  /** The sender was dropped, and its outbox with it. */
+  synchronized void forget(ActorCell sender, Collection<MessageSent> outbox) {
+    for (MessageSent message : outbox) {
+      Target target = targets.get(message.call().object());
+      Lane lane = target == null ? null : target.lanes.get(sender);
+      if (lane != null) {
+        remove(lane, lane.messages.size());
+      }
+    }
+  }
+
+  /** Removes the first messages of a lane, and then what has none left. */
+  private void remove(Lane lane, int count) {
+    Target target = lane.target;
+    target.byAge.remove(lane);
+    target.ready.remove(lane);
+    for (int i = 0; i < count; i++) {
+      lane.messages.remove();
+    }
+    lane.sender.counts.waiting.addAndGet(-count);
+    if (!lane.messages.isEmpty()) {
+      target.byAge.add(lane);
+    } else if (target.lanes.remove(lane.sender, lane) && target.lanes.isEmpty()) {
+      targets.remove(target.name);
+    }
+  }
+
+  // ---------------------------------------------------------------- and leave
+
+  private void deliver(Target target) {
+    for (Round round : nextRounds(target)) {
+      round.attempts.forEach(attempt -> host.deliver(attempt, attempt.before != null));
+      ActorShard shard = round.lane.sender.shard;
+      Future.join(round.attempts.stream().map(Attempt::answer).toList())
+          .onComplete(answered -> shard.loop().run(() -> tellSender(round)));
+    }
+  }
+
+  /** The earliest messages leave first: the target has to keep the answers of all later ones until then. */
+  private synchronized List<Round> nextRounds(Target target) {
+    List<Round> rounds = new ArrayList<>(1);
+    while (hasStarted && !closed && !target.pauses && target.underWay < MOST_UNDER_WAY && !target.ready.isEmpty()) {
+      Lane lane = target.ready.pollFirst();
+      List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
+      long floor = target.byAge.first().first();
+      Attempt latest = null;
+      for (Message message : lane.messages) {
+        if (!message.isDurable || attempts.size() == lane.round) {
+          break;
+        }
+        latest = new Attempt(message.fact, floor, latest);
+        attempts.add(latest);
+      }
+      lane.isUnderWay = true;
+      target.underWay += attempts.size();
+      rounds.add(new Round(lane, attempts));
+    }
+    return rounds;
+  }
+
+  /** On the loop of the sender. */
+  private void tellSender(Round round) {
+    ActorCell cell = round.lane.sender;
+    if (closed || cell.isRemoved || !round.attempts.get(0).isFinal()) {
+      end(round, 0);
+      return;
+    }
+    LoadedActor sender = cell.shard.load(cell);
+    int[] told = {0};
+    sender.runtime.inKeptTurn(() -> {
+      for (Attempt attempt : round.attempts) {
+        if (!attempt.isFinal() || !sender.object().delivered(attempt.message, attempt.failure())) {
+          break;
+        }
+        told[0]++;
+      }
+    }).onComplete(kept -> end(round, kept.succeeded() ? told[0] : 0));
+  }
+
+  /** @param delivered of how many of its messages the sender has stored the outcome */
+  private void end(Round round, int delivered) {
+    Lane lane = round.lane;
+    Target target = lane.target;
+    synchronized (this) {
+      target.underWay -= round.attempts.size();
+      lane.isUnderWay = false;
+      if (!lane.messages.isEmpty()) { // else its sender was dropped
+        lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
+        remove(lane, delivered);
+        offer(lane);
+        if (delivered > 0) {
+          target.pauseMs = 0;
+          target.trouble = null;
+        } else {
+          pause(target, round.attempts.get(0).failure());
+        }
+      }
+    }
+    deliver(target);
+  }
+
+  /** @param why null if the target has taken the message, and the sender could not store that */
+  private void pause(Target target, HoldfastException why) {
+    target.trouble = why == null ? null : ActorObject.shown(why);
+    if (!target.pauses && !closed) {
+      target.pauses = true;
+      target.pauseMs = Math.min(Math.max(FIRST_PAUSE_MS, 2 * target.pauseMs), LONGEST_PAUSE_MS);
+      clock.after(target.pauseMs, () -> {
+        synchronized (this) {
+          target.pauses = false;
+        }
+        deliver(target);
+      });
+    }
+  }
+
+  // ---------------------------------------------------------------- what others ask
+
+  /** Whether a message for this object may still come, or come again. */
+  synchronized boolean hasMessagesFor(String object) {
+    return targets.containsKey(object);
+  }
+
+  /** False also for a message of an earlier leader that was long under way. Its target may have forgotten it. */
+  boolean hasSent(Call call) {
+    return !closed && call instanceof Attempt attempt && attempt.relay() == this;
+  }
+
+  /** For each type of sender, the message that has waited longest. */
+  synchronized Map<ActorCounts, Event> longestWaiting() {
+    Map<ActorCounts, Message> oldest = new HashMap<>();
+    targets.values().stream().limit(MOST_LOOKED_AT).map(target -> target.byAge.first().messages.element())
+        .forEach(message -> oldest.merge(message.lane.sender.counts, message,
+            (one, other) -> one.sinceMs <= other.sinceMs ? one : other));
+    Map<ActorCounts, Event> shown = new HashMap<>();
+    oldest.forEach((type, message) -> {
+      Target target = message.lane.target;
+      shown.put(type, new Event(clock.nowMs() - message.sinceMs, "A message of '" + message.lane.sender.name
+          + "' waits for " + target.name + "." + message.fact.call().op()
+          + (target.trouble == null ? "" : ": " + target.trouble)));
+    });
+    return shown;
+  }
+
+  void close() {
+    closed = true;
+  }
+}

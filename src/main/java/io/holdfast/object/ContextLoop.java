@@ -1,0 +1,44 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallSpan;
+import io.holdfast.model.Origin;
+import io.micrometer.core.instrument.Timer;
+import io.vertx.core.internal.ContextInternal;
+
+/** An event loop of Vert.x. */
+record ContextLoop(ContextInternal context) implements Loop, ContextReplies {
+  @Override
+  public void run(Runnable task) {
+    HandoffBatch.to(context.nettyEventLoop(), () -> context.dispatch(task));
+  }
+
+  @Override
+  public ReplyContext replies() {
+    return this;
+  }
+
+  @Override
+  public Runnable enter(Origin operation) {
+    return operation.enter(context);
+  }
+
+  @Override
+  public void trace(Call call, String type) {
+    if (call.data().trace() != null && context.tracer() != null) {
+      call.tracedBy(new CallSpan(context, type, call, System::nanoTime));
+    }
+  }
+
+  @Override
+  public long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public Timer after(long delayMs, Runnable action) {
+    long id = context.setTimer(Math.max(1, delayMs), fired -> action.run());
+    return () -> context.owner().cancelTimer(id);
+  }
+}

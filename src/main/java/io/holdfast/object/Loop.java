@@ -1,0 +1,41 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.model.Call;
+import io.holdfast.model.Origin;
+import io.netty.channel.EventLoop;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** An event loop that many objects share, with its clock. Test kits have one that runs when they say so. */
+@ApiStatus.Internal
+public interface Loop extends Clock {
+  /** Runs the task later, never inside this call. Tasks of one thread run in their order. Callable from any thread. */
+  void run(Runnable task);
+
+  /** Where a journal answers. */
+  ReplyContext replies();
+
+  /** As {@link ObjectEnvironment#enter}. */
+  default Runnable enter(Origin operation) {
+    return () -> { };
+  }
+
+  /** Begins the span of a call that is part of a trace. */
+  default void trace(Call call, String type) {
+    // nobody collects spans
+  }
+
+  /** One for each event loop of a Vert.x instance. */
+  static List<Loop> allOf(Vertx vertx) {
+    VertxInternal internal = (VertxInternal) vertx;
+    List<Loop> loops = new ArrayList<>();
+    internal.nettyEventLoopGroup().forEach(loop -> loops.add(new ContextLoop(internal.contextBuilder()
+        .withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop((EventLoop) loop).build())));
+    return loops;
+  }
+}

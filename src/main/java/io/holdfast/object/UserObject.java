@@ -1,0 +1,58 @@
+package io.holdfast.object;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A shared object whose operations run the code of a user's class: a plain class, or an actor. That code may call other
+ * objects, and may answer later. Its calls carry an {@link Origin}, so that a cycle is refused.
+ *
+ * @param <F> the type of its facts
+ */
+@ApiStatus.Internal
+public abstract class UserObject<F> extends SharedObject<F> {
+  private Origin origin; // the latest operation; null before the first
+  private long operations; // so far
+
+  /** Runs the user's code. @return its result, which may be a Future */
+  protected abstract Object perform(OperationModel operation, Arguments arguments) throws Throwable;
+
+  @Override
+  protected abstract HoldfastException ran(OperationModel operation);
+
+  /** The error for a batch: what such code does cannot be undone. */
+  protected abstract BadArguments takesNoBatch(String name);
+
+  @Override
+  protected final Origin origin() {
+    return origin;
+  }
+
+  /** The call whose operation begins or ends now. */
+  protected final Call running() {
+    return turn().current();
+  }
+
+  /** @throws Unavailable if {@link #commit} would refuse the fact, because other hosts could not read it */
+  protected final void requireReadable(F fact) {
+    turn().live().requireReadable(fact);
+  }
+
+  @Override
+  Object run(OperationModel operation, Arguments arguments) throws Throwable {
+    LiveObject live = turn().live();
+    origin = Origin.of(live.name, live.incarnation, ++operations, running().origin());
+    Runnable leave = live.host.enter(origin);
+    try {
+      return perform(operation, arguments);
+    } finally {
+      leave.run();
+    }
+  }
+}

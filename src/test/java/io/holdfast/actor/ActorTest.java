@@ -1,0 +1,291 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.OnWorker;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.StateModel;
+import io.holdfast.overview.ActorUse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What the code of an actor can do, and do wrong. */
+class ActorTest {
+  private final Map<String, Function<Scripted, Future<?>>> steps = new HashMap<>();
+  private final ActorKit<Script> kit = ActorKit.of(Actors.of(Scripted.class, () -> new Scripted(steps)), Script.class,
+      "one");
+
+  private Future<Object> run(Function<Scripted, Future<?>> step) {
+    String name = "step " + steps.size();
+    steps.put(name, step);
+    return kit.actor().run(name);
+  }
+
+  private Future<Object> let(Consumer<Scripted> step) {
+    return run(actor -> {
+      step.accept(actor);
+      return Future.succeededFuture();
+    });
+  }
+
+  private List<Object> notes() {
+    return kit.actor().notes().result();
+  }
+
+  private static Consumer<Script> step(String name) {
+    return script -> script.run(name);
+  }
+
+  // ---------------------------------------------------------------- state
+
+  @Test
+  void aChangeInsideTheStateIsStoredUnlessItsOperationFails() {
+    run(actor -> actor.note("a"));
+    assertThat(run(actor -> actor.note("b").compose(noted -> Future.failedFuture("no"))).failed()).isTrue();
+    assertThat(notes()).containsExactly("a");
+    kit.restart();
+    assertThat(notes()).containsExactly("a");
+  }
+
+  @Test
+  void theNextOperationWaitsForTheFutureOfThisOne() {
+    Promise<Void> database = Promise.promise();
+    Future<Object> first = run(actor -> actor.note("before").compose(noted -> database.future())
+        .compose(stored -> actor.note("after")));
+    Future<Object> second = run(actor -> actor.note("second"));
+    kit.advance(Duration.ofMinutes(1));
+    assertThat(second.isComplete()).isFalse();
+    assertThat(kit.isDeleted()).as("nothing is stored so far").isTrue();
+    database.complete();
+    assertThat(first.succeeded()).isTrue();
+    assertThat(notes()).containsExactly("before", "after", "second");
+  }
+
+  @Test
+  void aStateThatCannotBeStoredFailsItsCallAndLeavesTheOldOne() {
+    run(actor -> actor.note("a"));
+    assertThat(run(actor -> actor.note("x".repeat(StateModel.MOST_BYTES))).cause()).isInstanceOf(TooLarge.class)
+        .hasMessageContaining(Scripted.class.getName());
+    assertThat(run(actor -> actor.note(Thread.currentThread())).cause()).isInstanceOf(Failed.class)
+        .hasMessageContaining("cannot be kept");
+    assertThat(run(actor -> actor.note(actor.state().notes())).cause()).isInstanceOf(Failed.class)
+        .hasMessageContaining("cannot be kept");
+    assertThat(let(actor -> actor.setState(null)).cause()).hasMessageContaining("call delete()");
+    assertThat(notes()).containsExactly("a");
+  }
+
+  @Test
+  void anOperationWithoutAnAnswerHasNoEffect() {
+    assertThat(run(actor -> actor.note("a").map(Thread.currentThread())).cause())
+        .hasMessageContaining("The operation had no effect");
+    assertThat(run(actor -> {
+      actor.note("b");
+      return null;
+    }).cause()).hasMessageContaining("Scripted.run has returned null");
+    assertThat(kit.isDeleted()).isTrue();
+  }
+
+  @Test
+  void anOperationThatIsMarkedAsAReadCannotChangeAnything() {
+    steps.put("note", actor -> actor.note("a"));
+    assertThat(kit.actor().look("note").cause()).hasMessageContaining("is marked reads = true");
+    assertThat(notes()).isEmpty();
+  }
+
+  @Test
+  void codeThatOutlivesItsOperationIsRefused() {
+    List<Scripted> leaked = new ArrayList<>();
+    let(leaked::add);
+    assertThatThrownBy(() -> leaked.get(0).note("late")).hasMessageContaining("no operation of 'script/one' runs");
+    assertThatThrownBy(() -> new Scripted(steps).notes()).hasMessageContaining("ActorKit.of");
+  }
+
+  @Test
+  void anActorBeginsAnewAfterItIsDeleted() {
+    let(actor -> {
+      actor.note("old");
+      actor.remind("old", Duration.ofHours(1), step("none"));
+    });
+    let(actor -> {
+      actor.delete();
+      actor.note("new");
+      actor.remind("new", Duration.ofHours(1), step("none"));
+    });
+    assertThat(kit.restart().reminders()).containsOnlyKeys("new");
+    assertThat(notes()).containsExactly("new");
+  }
+
+  @Test
+  void aFactoryThatFailsOrSharesItsInstanceFailsTheCall() {
+    Scripted only = new Scripted(steps);
+    ActorKit<Script> shared = ActorKit.of(Actors.of(Scripted.class, () -> only), Script.class, "one");
+    assertThat(shared.actor().notes().succeeded()).isTrue();
+    assertThat(shared.actor(Script.class, "two").notes().cause()).hasMessageContaining("the same instance twice");
+    shared.restart(Actors.of(Scripted.class, () -> {
+      throw new IllegalStateException("no database");
+    }));
+    assertThat(shared.actor().notes().cause()).isInstanceOf(Failed.class).hasMessageContaining("no database");
+  }
+
+  // ---------------------------------------------------------------- reminders
+
+  @Test
+  void aRepeatedReminderKeepsItsTimesUntilItIsCancelled() {
+    Instant start = kit.now();
+    steps.put("tick", actor -> actor.note(Duration.between(start, actor.now()).toMinutes()));
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), step("tick")));
+    kit.advance(Duration.ofMinutes(25)).restart().advance(Duration.ofMinutes(10));
+    assertThat(run(actor -> Future.succeededFuture(actor.reminder("tick").orElseThrow().toEpochMilli())).result())
+        .isEqualTo(start.plusSeconds(40 * 60).toEpochMilli());
+    let(actor -> actor.cancelReminder("tick"));
+    kit.advance(Duration.ofHours(1));
+    assertThat(notes()).extracting(note -> ((Number) note).intValue()).containsExactly(10, 20, 30);
+  }
+
+  @Test
+  void missedTimesAreMadeUpForOnce() {
+    steps.put("tick", actor -> actor.note("tick"));
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), step("tick")));
+    kit.restart(Actors.of()).advance(Duration.ofMinutes(95));
+    kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps))).advance(Duration.ofMinutes(4));
+    assertThat(notes()).hasSize(1);
+    assertThat(kit.reminders()).containsEntry("tick", kit.now().plusSeconds(60));
+  }
+
+  @Test
+  void aReminderThatIsSetAnewWhileItsCallIsQueuedDoesNotCome() {
+    Promise<Void> slow = Promise.promise();
+    steps.put("timeout", actor -> actor.note("timeout"));
+    let(actor -> actor.remind("timeout", Duration.ofSeconds(1), step("timeout")));
+    run(actor -> slow.future().onSuccess(done -> actor.remind("timeout", Duration.ofSeconds(60), step("timeout"))));
+    kit.advance(Duration.ofSeconds(2));
+    slow.complete();
+    assertThat(notes()).isEmpty();
+    kit.advance(Duration.ofSeconds(60));
+    assertThat(notes()).containsExactly("timeout");
+  }
+
+  @Test
+  void aReminderThatFailsIsShownAndOneThatIsUnavailableIsTriedAgain() {
+    steps.put("fails", actor -> actor.note("lost").compose(noted -> Future.failedFuture("a bug")));
+    steps.put("waits", actor -> Future.failedFuture(new Unavailable("the database is down")));
+    let(actor -> {
+      actor.remind("fails", Duration.ofSeconds(1), step("fails"));
+      actor.remind("waits", Duration.ofSeconds(1), step("waits"));
+    });
+    ActorUse use = kit.advance(Duration.ofMinutes(10)).use();
+    assertThat(use.failed()).isEqualTo(1);
+    assertThat(use.lastFailure().orElseThrow().text()).contains("a bug");
+    assertThat(use.delay().orElseThrow().text()).contains("The reminder 'waits' of 'script/one'", "database is down");
+    steps.put("waits", actor -> actor.note("came"));
+    assertThat(kit.advance(Duration.ofMinutes(1)).use().delay()).isEmpty();
+    assertThat(notes()).containsExactly("came");
+    assertThat(kit.reminders()).isEmpty();
+  }
+
+  @Test
+  void remindersHaveLimits() {
+    Consumer<Script> any = step("none");
+    assertThat(let(actor -> IntStream.rangeClosed(0, Effects.MOST_REMINDERS)
+        .forEach(i -> actor.remind("r" + i, Duration.ofDays(1), any))).cause()).isInstanceOf(TooLarge.class);
+    Stream.<Consumer<Scripted>>of(actor -> actor.remind("", Duration.ZERO, any),
+        actor -> actor.remind("x".repeat(201), Duration.ZERO, any),
+        actor -> actor.remind("late", Duration.ofDays(365_000), any),
+        actor -> actor.remindEvery("often", Duration.ofMillis(99), any),
+        actor -> actor.remind("nothing", Duration.ZERO, script -> { }),
+        actor -> actor.remind("two", Duration.ZERO, any.andThen(any)))
+        .forEach(wrong -> assertThat(let(wrong).cause()).isInstanceOf(BadArguments.class));
+    assertThat(kit.isDeleted()).isTrue();
+  }
+
+  // ---------------------------------------------------------------- classes
+
+  @SharedType("wrong")
+  interface Blocking {
+    int count();
+  }
+
+  @SharedType("wrong")
+  interface Describing {
+    Future<String> describe();
+  }
+
+  @SharedType("Not a name")
+  interface Misnamed {
+  }
+
+  @SharedType("fine")
+  interface Fine {
+  }
+
+  record Nothing() {
+  }
+
+  record Unstorable(Thread thread) {
+  }
+
+  static class Undeclared<S extends Record> extends Actor<S> {
+    @Override
+    protected S initial() {
+      return null;
+    }
+  }
+
+  static final class BlockingActor extends Undeclared<Nothing> implements Blocking {
+    @Override
+    public int count() {
+      return 0;
+    }
+  }
+
+  static final class DescribingActor extends Undeclared<Nothing> implements Describing {
+    @Override
+    public Future<String> describe() {
+      return null;
+    }
+  }
+
+  static final class MisnamedActor extends Undeclared<Nothing> implements Misnamed {
+  }
+
+  static final class UnstorableActor extends Undeclared<Unstorable> implements Fine {
+  }
+
+  static final class VagueActor extends Undeclared<Record> implements Fine {
+  }
+
+  static final class LoneActor extends Undeclared<Nothing> {
+  }
+
+  @OnWorker
+  static final class WorkerActor extends Undeclared<Nothing> implements Fine {
+  }
+
+  @Test
+  void aClassWithAWrongShapeIsRefusedWithWhatToChange() {
+    Map.of(BlockingActor.class, "Blocking.count returns int", DescribingActor.class, "Describing.describe cannot be",
+        MisnamedActor.class, "lower-case letters", UnstorableActor.class, "component 'thread'", VagueActor.class,
+        "must extend Actor<State>", LoneActor.class, "no interface marked @SharedType", WorkerActor.class,
+        "executeBlocking", Scripted.class, "give a factory")
+        .forEach((type, message) -> assertThatThrownBy(() -> Actors.of().and(type).types())
+            .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(message));
+    assertThatThrownBy(() -> Actors.of(Shop.StockActor.class, Shop.SecondStockActor.class).types())
+        .hasMessageContaining("are both of the type 'stock'");
+  }
+}

@@ -1,0 +1,279 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalRecord;
+import io.holdfast.journal.JournalRecord.Made;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.StoredRecord;
+import io.holdfast.journal.TurnRecord;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.TypedProxies;
+import io.holdfast.object.ManualLoop;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Actors send numbered messages to each other while the journal lags, targets are unavailable, refuse and delete
+ * themselves, and the host crashes. A seed replays exactly.
+ */
+class MessageCrashTest {
+  private static final int SENDERS = 4;
+  private static final int TARGETS = 3;
+
+  @SharedType("sender")
+  interface Sender {
+    Future<Void> go(String target, int count);
+
+    Future<SenderActor.State> all();
+  }
+
+  @SharedType("target")
+  interface Target {
+    Future<Void> take(String sender, int number);
+  }
+
+  /** Numbers its messages to each target. */
+  static final class SenderActor extends Actor<SenderActor.State> implements Sender {
+    record State(Map<String, Integer> sent, List<String> refused) {
+    }
+
+    @Override
+    protected State initial() {
+      return new State(new TreeMap<>(), new ArrayList<>());
+    }
+
+    @Override
+    public Future<Void> go(String target, int count) {
+      for (int i = 0; i < count; i++) {
+        int number = state().sent().merge(target, 1, Integer::sum);
+        send(Target.class, target, other -> other.take(key(), number));
+      }
+      return Future.succeededFuture();
+    }
+
+    @Override
+    protected void refused(ObjectCall call, HoldfastException error) {
+      state().refused().add(call.object() + " " + ((ListValue) call.args()).items().get(1));
+    }
+
+    @Override
+    public Future<State> all() {
+      return Future.succeededFuture(state());
+    }
+  }
+
+  /** Sends a message for each that it takes. That is its trace in the journal, also if it deletes itself. */
+  static final class TargetActor extends Actor<TargetActor.State> implements Target {
+    record State(String sender, int number) {
+    }
+
+    private final Random random;
+
+    TargetActor(Random random) {
+      this.random = random;
+    }
+
+    @Override
+    protected State initial() {
+      return new State("", 0);
+    }
+
+    @Override
+    public Future<Void> take(String sender, int number) {
+      int luck = random.nextInt(20);
+      if (luck < 2) { // a second attempt may go otherwise
+        return Future.failedFuture(luck == 0 ? new Unavailable("busy") : new IllegalStateException("no"));
+      } else if (luck < 8) {
+        delete();
+      } else {
+        setState(new State(sender, number));
+      }
+      send(ObjectCall.of("trace", "took", "sender/" + sender + " target/" + key(), number));
+      return Future.succeededFuture();
+    }
+  }
+
+  /** One life of a host. Its journal keeps records when the test says so. */
+  private static final class Life implements Journal {
+    private final ManualLoop loop = new ManualLoop();
+    private final Queue<Runnable> unkept = new ArrayDeque<>();
+    private final List<StoredRecord> log;
+    private final AtomicLong numbers;
+    private final KitHost host = new KitHost(() -> this.table, this);
+    private ActorTable table;
+
+    Life(List<StoredRecord> log, AtomicLong numbers) {
+      this.log = log;
+      this.numbers = numbers;
+    }
+
+    @Override
+    public Future<Void> append(JournalRecord record, ReplyContext context) {
+      StoredRecord stored = record instanceof TurnRecord turn ? new StoredRecord.Turn(turn.incarnation(),
+          turn.firstNumber(), turn.facts().stream().map(turn.codec()::encode).toList(), turn.sessions(), turn.answers())
+          : (StoredRecord) record;
+      Promise<Void> kept = Promise.promise();
+      unkept.add(() -> {
+        log.add(stored);
+        loop.run(kept::complete);
+      });
+      return kept.future();
+    }
+
+    void keep(int records) {
+      for (int i = 0; i < records && !unkept.isEmpty(); i++) {
+        unkept.remove().run();
+      }
+    }
+
+    @Override
+    public long newNumber() {
+      return numbers.incrementAndGet();
+    }
+
+    @Override
+    public boolean durable() {
+      return true;
+    }
+
+    @Override
+    public Future<Void> start(Replica replica) {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> close() {
+      return Future.succeededFuture();
+    }
+  }
+
+  private final List<StoredRecord> log = new ArrayList<>();
+  private final AtomicLong numbers = new AtomicLong();
+  private final ActorClasses classes = new ActorClasses();
+  private Life life;
+
+  private void start() {
+    StoredActor.Replay replay = new StoredActor.Replay(session -> true);
+    Map<Long, StoredActor> actors = new LinkedHashMap<>();
+    for (StoredRecord record : log) {
+      if (record instanceof Made made) {
+        actors.put(made.incarnation(), replay.add(made));
+      } else if (record instanceof StoredRecord.Turn turn) {
+        actors.get(turn.incarnation()).replay(runtime -> runtime.replay(turn));
+      } else {
+        actors.remove(record.incarnation());
+      }
+    }
+    Life next = new Life(log, numbers);
+    next.loop.run(() -> next.table = new ActorTable(next.host, classes, List.of(next.loop), actors.values()));
+    life = next;
+  }
+
+  private Sender sender(int number) {
+    return (Sender) TypedProxies.of(Recorder.model(Sender.class), (operation, arguments) -> {
+      PromisedCall call = new PromisedCall(CallTarget.of("sender/" + number), operation.name(), arguments,
+          Caller.anonymous());
+      life.table.call(call);
+      return call.answer();
+    });
+  }
+
+  private void settle() {
+    for (int i = 0; i < 400; i++) {
+      life.keep(Integer.MAX_VALUE);
+      life.loop.advance(Duration.ofMillis(500));
+    }
+    assertThat(life.table.use()).allMatch(use -> use.waiting() == 0);
+  }
+
+  /** The numbers that each target has taken of each sender, in the order of the journal. */
+  private Map<String, List<Integer>> taken() {
+    Map<String, List<Integer>> taken = new TreeMap<>();
+    log.stream().filter(StoredRecord.Turn.class::isInstance)
+        .flatMap(turn -> ((StoredRecord.Turn) turn).facts().stream())
+        .map(ActorObject.STORED.facts()::decode).forEach(fact -> {
+          if (fact instanceof ActorFact.MessageSent sent && sent.call().object().equals("trace")) {
+            List<Value> arguments = ((ListValue) sent.call().args()).items();
+            taken.computeIfAbsent(((StringValue) arguments.get(0)).value(), first -> new ArrayList<>())
+                .add((int) ((IntValue) arguments.get(1)).value());
+          }
+        });
+    return taken;
+  }
+
+  static IntStream seeds() {
+    return IntStream.range(0, 40);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void eachMessageIsTakenOrRefusedOnceAndInOrder(int seed) {
+    Random random = new Random(seed);
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(random)).read());
+    start();
+    for (int step = 0; step < 300; step++) {
+      int luck = random.nextInt(40);
+      if (luck == 0) {
+        start();
+      } else if (luck < 12) {
+        sender(random.nextInt(SENDERS)).go("" + random.nextInt(TARGETS), 1 + random.nextInt(6));
+      } else if (luck < 34) {
+        life.keep(1 + random.nextInt(12));
+      } else {
+        life.loop.advance(Duration.ofMillis(luck == 39 ? ActorShard.IDLE_MS + 600 : 30));
+      }
+    }
+    settle();
+
+    Map<String, List<Integer>> taken = taken();
+    assertThat(taken).isNotEmpty();
+    for (int number = 0; number < SENDERS; number++) {
+      String sender = "sender/" + number;
+      SenderActor.State state = sender(number).all().result();
+      state.sent().forEach((target, sent) -> assertThat(taken.getOrDefault(sender + " target/" + target, List.of()))
+          .as("what target %s has taken of %s", target, sender).isEqualTo(IntStream.rangeClosed(1, sent)
+              .filter(one -> !state.refused().contains("target/" + target + " " + one)).boxed().toList()));
+      assertThat(state.refused()).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void aTargetThatHasTakenManyLaterMessagesStillTakesTheEarliest() {
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
+    start();
+    life.host.limits().setAnswersPerSession(3);
+    for (int round = 0; round < 10; round++) {
+      IntStream.range(0, SENDERS).forEach(number -> sender(number).go("0", 5));
+    }
+    settle();
+    int refused = IntStream.range(0, SENDERS).map(number -> sender(number).all().result().refused().size()).sum();
+    assertThat(taken().values().stream().mapToInt(List::size).sum() + refused).isEqualTo(10 * SENDERS * 5);
+  }
+}
