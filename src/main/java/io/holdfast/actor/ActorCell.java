@@ -51,8 +51,9 @@ final class ActorCell {
 
   // ---------------------------------------------------------------- what it counts for
 
-  /** Counts the actor as it is now, for its type and its quotas. */
-  synchronized void count(Summary now) {
+  /** Counts the actor as it is now, for its type and its quotas. In a closed table it counts as nothing. */
+  synchronized void count(Summary latest) {
+    Summary now = shard.table().isOpen() ? latest : Summary.NOTHING;
     Summary before = summary;
     summary = now;
     int more = Long.signum(now.bytes()) - Long.signum(before.bytes());

@@ -18,7 +18,6 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.Origin;
 import io.holdfast.model.StateModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
@@ -240,13 +239,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   // ---------------------------------------------------------------- what the user's class uses
 
-  /** @throws IllegalStateException unless the calling code belongs to the operation that runs */
+  /** @throws IllegalStateException unless an operation runs */
   Effects effects() {
     Effects now = effects;
-    Origin from = Origin.current();
-    if (now == null || from != null && from != origin() && from.object().equals(home.name()) && !handlesRefusal) {
-      throw new IllegalStateException("no operation of '" + home.name() + "' runs that this code belongs to; use the "
-          + "state, messages and reminders before the Future of the operation completes");
+    if (now == null) {
+      throw new IllegalStateException("no operation of '" + home.name() + "' runs; use the state, messages and "
+          + "reminders before the Future of the operation completes");
     }
     return now;
   }

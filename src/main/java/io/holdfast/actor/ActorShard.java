@@ -176,7 +176,7 @@ final class ActorShard {
       if (eldest.isIdle() && eldest.runtime.references().stream().noneMatch(Names::isAnonymous)) {
         rest(eldest); // the host keeps anonymous objects only for the references of loaded ones
       } else {
-        use(loaded.get(eldest.name()));
+        loaded.get(eldest.name()).usedMs = loop.nowMs(); // now it is the last
       }
     }
     return !loaded.isEmpty();
@@ -220,12 +220,16 @@ final class ActorShard {
     if (cell.isRemoved || !cell.isStored) {
       return Optional.empty();
     }
-    return Optional.of(cell.idle != null ? cell.idle : use(loaded.get(cell.name)).capture());
+    return Optional.of(cell.idle != null ? cell.idle : loaded.get(cell.name).capture());
   }
 
   /** Adds the names of the objects that loaded actors refer to. */
   void references(Map<String, Set<String>> byActor) {
-    loaded.forEach((name, actor) -> byActor.put(name, actor.runtime.references()));
+    for (LoadedActor actor : loaded.values()) {
+      if (!actor.runtime.references().isEmpty()) {
+        byActor.put(actor.name(), actor.runtime.references());
+      }
+    }
   }
 
   /** Ends the calls that wait, for this reason. */
@@ -332,28 +336,30 @@ final class ActorShard {
     calls.forEach(this::call);
     Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
       reminded.remove(cell);
-      planAgain(cell, calls.stream().filter(call -> call.answer().failed() && !call.madeFacts()).findFirst());
+      calls.stream().filter(call -> call.answer().failed() && !call.madeFacts()).findFirst()
+          .ifPresentOrElse(call -> tryAgain(actor, call, wallMs), () -> remindedOfAll(cell));
       if (mayRemind()) {
         wakeIn(due.first().dueMs - loop.wallMs());
       }
     }));
   }
 
-  /** @param delayed a reminder that could not run, and is still there */
-  private void planAgain(ActorCell cell, Optional<ReminderCall> delayed) {
-    if (delayed.isEmpty()) {
-      if (cell.delays > 0) {
-        cell.counts.caughtUp();
-      }
-      cell.delays = 0;
-      planReminder(cell);
-      return;
+  private void remindedOfAll(ActorCell cell) {
+    if (cell.delays > 0) {
+      cell.counts.caughtUp();
     }
-    ReminderSet late = delayed.get().due();
-    cell.counts.delayed(loop.nowMs(), loop.wallMs() - late.atMs(), "The reminder '" + late.name() + "' of '" + cell.name
-        + "' cannot run: " + ActorObject.shown((HoldfastException) delayed.get().answer().cause()));
+    cell.delays = 0;
+    planReminder(cell);
+  }
+
+  /** A reminder could not run, and is still there. Those that were not due at that time do not wait for it. */
+  private void tryAgain(LoadedActor actor, ReminderCall call, long triedMs) {
+    ActorCell cell = actor.cell;
+    cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name() + "' of '"
+        + cell.name + "' cannot run: " + ActorObject.shown((HoldfastException) call.answer().cause()));
     long pauseMs = Math.min(FIRST_RETRY_MS << cell.delays, LONGEST_RETRY_MS);
     cell.delays += (byte) (pauseMs < LONGEST_RETRY_MS ? 1 : 0);
-    plan(cell, loop.wallMs() + pauseMs);
+    plan(cell, actor.object().data().reminders().values().stream().mapToLong(ReminderSet::atMs)
+        .filter(atMs -> atMs > triedMs).reduce(loop.wallMs() + pauseMs, Math::min));
   }
 }

@@ -261,7 +261,8 @@ final class MessageRelay {
   /** On the loop of the sender. */
   private void tellSender(Round round) {
     ActorCell cell = round.lane.sender;
-    if (closed || cell.isRemoved || !round.attempts.get(0).isFinal()) {
+    boolean isStale = closed || cell.shard.table().journal().refusal(true) != null; // as after the end of a term
+    if (isStale || cell.isRemoved || !round.attempts.get(0).isFinal()) {
       end(round, 0);
       return;
     }

@@ -299,7 +299,12 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   @Override
-  public boolean knowsNames() {
+  public boolean isUnused(String name) {
+    return knowsNames() && placeOf(name).isEmpty() && places.missing(name) instanceof HoldfastException.NoSuchObject;
+  }
+
+  /** Whether this node knows all names, so that it can say that there is no object. */
+  private boolean knowsNames() {
     return decides() && (introduced.isComplete() || clock.nowMs() - beganMs > LATE_INTRODUCTIONS_MS);
   }
 

@@ -21,8 +21,8 @@ interface Directory {
   /** Whether this node is the owner. */
   boolean decides();
 
-  /** Whether this node knows all names, so that it can say that there is no object. */
-  default boolean knowsNames() {
+  /** For a name that no object of this node has: whether it is sure that none elsewhere has it, or was lost with it. */
+  default boolean isUnused(String name) {
     return decides();
   }
 

@@ -150,7 +150,7 @@ final class HostedActors implements ActorHost {
   /** The error for a name that no object has, if it may be meant as an actor's; else null. */
   NoSuchObject unknownType(String name) {
     String type = Names.isAnonymous(name) ? null : ActorNames.type(name);
-    return type == null || !directory.knowsNames() || directory.placeOf(name).isPresent() ? null
+    return type == null || !directory.isUnused(name) ? null
         : new NoSuchObject(LoneDirectory.noSuchObject(name).getMessage() + ". If you mean an actor: "
             + classes.missing(type));
   }

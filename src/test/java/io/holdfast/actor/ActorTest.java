@@ -193,9 +193,13 @@ class ActorTest {
     assertThat(use.failed()).isEqualTo(1);
     assertThat(use.lastFailure().orElseThrow().text()).contains("a bug");
     assertThat(use.delay().orElseThrow().text()).contains("The reminder 'waits' of 'script/one'", "database is down");
+    steps.put("other", actor -> actor.note("on time"));
+    let(actor -> actor.remind("other", Duration.ofSeconds(1), step("other")));
+    kit.advance(Duration.ofSeconds(1));
+    assertThat(notes()).containsExactly("on time");
     steps.put("waits", actor -> actor.note("came"));
     assertThat(kit.advance(Duration.ofMinutes(1)).use().delay()).isEmpty();
-    assertThat(notes()).containsExactly("came");
+    assertThat(notes()).containsExactly("on time", "came");
     assertThat(kit.reminders()).isEmpty();
   }
 
