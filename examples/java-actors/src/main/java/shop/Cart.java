@@ -1,0 +1,18 @@
+package shop;
+
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import java.util.Map;
+
+@SharedType("cart")
+public interface Cart {
+  Future<Integer> add(String sku, int count);
+
+  @Operation(reads = true)
+  Future<Map<String, Integer>> items();
+
+  Future<Void> pay();
+
+  Future<Void> abandon();
+}

@@ -1,0 +1,142 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cli.ShopExample;
+import io.holdfast.cli.SourceCode;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.Shoppers.Stock;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.LongTest;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The shop of {@code examples/java-actors} on three hosts, under load. */
+@LongTest
+@ExtendWith(HostLogs.class)
+class ActorsInClusterIT {
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private ClusterOfHosts cluster;
+  private SharedObjects objects;
+  private Shoppers shoppers;
+
+  @BeforeEach
+  void begin() throws Exception {
+    Path classes = directory.resolve("classes");
+    ShopExample.compile(classes);
+    SourceCode.compile(classes, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
+    ShopExample.compile(classes, "Employee", ShopExample.block("class Employee"));
+    Path settings = Files.writeString(directory.resolve("settings.json"),
+        "{\"journal\": {\"snapshotBytes\": 1048576}}");
+    cluster = new ClusterOfHosts(directory);
+    cluster.add(3, "--expect", "3", "--config", settings.toString(), "--classpath", classes.toString(), "--actors",
+        "shop.CartActor,shop.StockActor", "--declare", "abandoned=queue", "--deploy", "ann=shop.Employee", "--deploy",
+        "bob=shop.Employee");
+    cluster.startAll();
+    objects = cluster.connect(vertx, cluster.others().get(0), cluster.others().get(1), cluster.owner());
+    Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
+    shoppers = new Shoppers(vertx, objects);
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    cluster.close();
+    Calls.await(vertx.close(), "the end of Vert.x");
+  }
+
+  @Test
+  void stockAndCartsAgreeAlthoughLeadersAreKilledAndPaused() throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    do {
+      shoppers.awaitCalls(1_000);
+      HostProcess paused = cluster.owner();
+      paused.signal("STOP");
+      shoppers.until("another leader", () -> Future.future(other -> other.complete(leader() != paused)));
+      paused.signal("CONT");
+
+      shoppers.awaitCalls(1_000);
+      HostProcess killed = cluster.owner();
+      killed.kill();
+      shoppers.awaitCalls(200);
+      killed.start().awaitReady();
+    } while (System.nanoTime() < end);
+    shoppers.audit();
+  }
+
+  private HostProcess leader() {
+    try {
+      return cluster.owner();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void classesAreReplacedHostByHostWhileOldAndNewOnesLead() throws Exception {
+    Path second = directory.resolve("second");
+    ShopExample.compile(second);
+    SourceCode.compile(second, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
+    ShopExample.compile(second, "StockActor", ShopExample.block("@StateVersion(2)"));
+    ShopExample.compile(second, "Employee", ShopExample.block("class Employee").replace("Version(1)", "Version(2)")
+        .replace("public void restore", "public State upgrade(long version, Map<String, Object> parts) {\n"
+            + "return new State((Double) parts.get(\"salary\"), Optional.of(\"new\")); }\npublic void restore"));
+    List<HostProcess> hosts = List.of(cluster.others().get(0), cluster.others().get(1), cluster.owner());
+    Stock untouched = objects.actor(Stock.class, "untouched");
+
+    replace(hosts.get(0), second);
+    lead(hosts.get(0));
+    assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
+    assertThat(Calls.await(untouched.reserved(), "a read")).isEqualTo(7);
+    shoppers.until("a stock of version 2", () -> objects.describe("stock/tea")
+        .map(tea -> tea.get("state_version").equals(Value.of(2))));
+
+    lead(hosts.get(1));
+    assertThat(Calls.await(untouched.reserved(), "a read")).isEqualTo(7);
+    assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
+    for (Future<?> call : List.of(objects.actor(Stock.class, "tea").reserved(), objects.call("bob", "raise", 10))) {
+      assertThatThrownBy(() -> Calls.await(call, "a call of a later state")).isInstanceOf(Unavailable.class)
+          .hasMessageContaining("older than the state").hasMessageNotContaining("drop");
+    }
+    shoppers.until("the status of the cluster", () -> objects.host().clusterStatus().map(status ->
+        status.summary().contains("type stock, such as") && status.summary().contains("type employee, such as 'bob'")));
+    shoppers.until("messages that wait", () -> objects.host().overview().map(overview ->
+        overview.actors().get(0).delay().orElseThrow().text().contains("older than the state")));
+
+    lead(hosts.get(0));
+    replace(hosts.get(1), second);
+    replace(hosts.get(2), second);
+    lead(hosts.get(2));
+    assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
+    assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
+    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("unavailable");
+    shoppers.audit();
+  }
+
+  private void replace(HostProcess host, Path classes) throws Exception {
+    host.stop();
+    host.replaceVersion(classes.toString());
+    host.start().awaitReady();
+  }
+
+  private void lead(HostProcess host) throws Exception {
+    shoppers.until("the move to " + host, () -> objects.host().clusterMove(Optional.of(cluster.placeOf(host).cluster()))
+        .map(true));
+    shoppers.awaitCalls(200);
+  }
+}
