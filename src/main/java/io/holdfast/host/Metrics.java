@@ -75,14 +75,14 @@ public final class Metrics {
     Gauge.builder(meter, value).description(description).register(registry);
   }
 
-  /** @param load empty while this host does not write */
+  /** @param load empty until the journal has started */
   void journal(Supplier<Optional<JournalLoad>> load) {
     FunctionTimer.builder("holdfast.journal.write", load, journal -> journal.get().map(JournalLoad::writes).orElse(0L),
         journal -> journal.get().map(JournalLoad::writeNanos).orElse(0L), TimeUnit.NANOSECONDS)
         .description("Time to store an entry of the journal").register(registry);
     gauge("holdfast.journal.waiting.bytes", "Bytes that wait to be written to the journal",
         () -> load.get().map(JournalLoad::waitingBytes).orElse(0L));
-    gauge("holdfast.journal.disk.free.bytes", "Free space of the journal's disk; no value while another host writes",
+    gauge("holdfast.journal.disk.free.bytes", "Free space of the journal's disk on this host",
         () -> load.get().map(journal -> (double) journal.freeBytes()).orElse(Double.NaN));
   }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -81,7 +82,6 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private final VoteGuard guard = new VoteGuard(RatisSettings.LEAST_ELECTION_MS, System::nanoTime, this::lastOnDisk);
   private volatile long stored; // the last entry of an owner that this host has seen to be stored
   private volatile JournalFile file;
-  private volatile Snapshots snapshots; // of the present owner
   private Replica replica;
   private volatile VoterLog voterLog; // null until this host votes
   private final AtomicReference<Throwable> failure = new AtomicReference<>(); // of a write; null if the log works
@@ -178,7 +178,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     Ownership owner = owner();
     if (owner != null) {
       owner.queue().goOn();
-      snapshots.makeRoom();
+      owner.snapshots().makeRoom();
     }
     if (failure.get() != null && unreadable == null && !reopening
         && System.nanoTime() - failedNs > TRY_AGAIN_MS * 1_000_000) {
@@ -256,17 +256,20 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
     private EntryReplay followed;
     private long followedBytes; // up to the latest snapshot
+    private long snapshotBytes; // the size of the latest snapshot
 
     @Override
     public Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException {
       head.follow(replayed);
-      Ownership owner = new Ownership(division, term, this);
-      snapshots = new Snapshots(options, files, replayed, replica, owner.queue(), room, head, snapshotter,
-          done -> {
-            shorten();
-            done.run();
-          });
-      return owner;
+      return new Ownership(division, term, this, replayed);
+    }
+
+    @Override
+    public Snapshots snapshots(RecordQueue queue, EntryReplay replayed) throws IOException {
+      return new Snapshots(options, files, replayed, replica, queue, room, head, snapshotter, done -> {
+        shorten();
+        done.run();
+      });
     }
 
     @Override
@@ -298,7 +301,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     public void stored(Ownership owner, RecordQueue.Batch batch, TermIndex at) {
       stored = at.getIndex();
       batch.kept();
-      snapshots.written(batch, at);
+      owner.snapshots().written(batch, at);
     }
 
     @Override
@@ -347,8 +350,11 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
       if (replayed != followed) { // everything was read again
         followed = replayed;
         followedBytes = 0;
+        snapshotBytes = replayed.snapshotBytes();
       }
-      if (replayed.bytes() - followedBytes >= options.getSnapshotBytes()) {
+      // A full disk does not wait for the size of the latest snapshot: most of its data may have been removed since.
+      long dueBytes = room.forCalls() ? Snapshots.dueAfter(options, snapshotBytes) : options.getSnapshotBytes();
+      if (replayed.bytes() - followedBytes >= dueBytes) {
         followedBytes = replayed.bytes();
         shorten();
       }
@@ -360,7 +366,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
         return;
       }
       try {
-        new SnapshotRun(files, replica, Future::succeededFuture, room, head, snapshotter, from).run()
+        snapshotBytes = new SnapshotRun(files, replica, Future::succeededFuture, room, head, snapshotter, from).run()
             .toCompletionStage().toCompletableFuture().join();
       } catch (CompletionException e) {
         throw new IOException("gave up a snapshot; the log continues without it", e.getCause());
@@ -440,7 +446,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   @ApiStatus.Internal
   @Override
   public Optional<JournalLoad> load() {
-    return Optional.ofNullable(owner()).map(owner -> owner.queue().load());
+    Ownership owner = owner();
+    return Optional.of(owner == null ? new JournalLoad(0, 0, 0, room.bytes()) : owner.queue().load());
   }
 
   @Override
@@ -587,6 +594,13 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   /** The term in which this host owns the log, or has owned it last; terms ascend from owner to owner. */
   public long term() {
     return division().map(division -> division.getInfo().getCurrentTerm()).orElse(0L);
+  }
+
+  /** The term in which this host is the leader; empty if it is not. {@link #term} may be that of the next leader. */
+  @ApiStatus.Internal
+  public OptionalLong ownTerm() {
+    Ownership owner = owner();
+    return owner == null ? OptionalLong.empty() : OptionalLong.of(owner.term());
   }
 
   /** Whether this host has replayed everything that the owner had stored a moment ago. */

@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -21,6 +22,7 @@ final class EntryReplay {
   private int protocol;
   private long numbers;
   private long bytes;
+  private long snapshotBytes;
 
   /** @param progress receives the number of bytes that were read, again and again */
   EntryReplay(LogFiles files, Consumer<StoredRecord> records, LongConsumer progress) {
@@ -36,6 +38,7 @@ final class EntryReplay {
       return null;
     }
     whole = LogFiles.at(latest);
+    snapshotBytes = Files.size(latest);
     SnapshotFile.read(latest, this::follow, records, progress);
     return whole;
   }
@@ -80,6 +83,11 @@ final class EntryReplay {
   /** The highest incarnation or token that an owner has given out. */
   long numbers() {
     return numbers;
+  }
+
+  /** The size of the snapshot that was replayed; 0 if there was none. */
+  long snapshotBytes() {
+    return snapshotBytes;
   }
 
   /** The size of the log after the snapshot. */

@@ -83,7 +83,7 @@ public interface Journal {
     return false;
   }
 
-  /** What the journal has to do; empty unless this host writes to a disk now. */
+  /** What the journal has to do; empty if it has no disk, or has not started yet. */
   @ApiStatus.Internal
   default Optional<JournalLoad> load() {
     return Optional.empty();

@@ -15,6 +15,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * One term in which this host owns the log of a cluster. It is the journal of the objects that were created or restored
  * in this term, and refuses everything when the term is over. One entry is on its way at a time: an owner with
  * thousands of them did not notice that it was cut off from the others.
+ *
+ * <p>Its latest entry refers to the objects of the term. So nothing may keep this, its queue or its snapshots after the
+ * term, or the host has all objects twice.
  */
 final class Ownership implements Journal, RecordQueue.Submission {
   /** The share of the shortest election timeout for which the owner trusts a vote of the others; clocks may differ. */
@@ -23,6 +26,8 @@ final class Ownership implements Journal, RecordQueue.Submission {
   /** What one term needs of the journal. */
   interface Terms {
     RecordQueue queue(Ownership term);
+
+    Snapshots snapshots(RecordQueue queue, EntryReplay replayed) throws IOException;
 
     LogHead head();
 
@@ -35,17 +40,20 @@ final class Ownership implements Journal, RecordQueue.Submission {
   private final ClientId client = ClientId.randomId();
   private final long term;
   private final RecordQueue queue;
+  private final Snapshots snapshots;
   private RecordQueue.Batch submitted; // these three belong to the thread that submits the one entry
   private long submittedNs;
   private long calls;
   private volatile long trustedUntilNs = System.nanoTime(); // until then nobody else can have become the owner
   private volatile boolean leased = true;
 
-  Ownership(RaftServer.Division division, long term, Terms terms) {
+  /** @param replayed what was read before the term */
+  Ownership(RaftServer.Division division, long term, Terms terms, EntryReplay replayed) throws IOException {
     this.division = division;
     this.term = term;
     this.terms = terms;
     queue = terms.queue(this);
+    snapshots = terms.snapshots(queue, replayed);
   }
 
   long term() {
@@ -54,6 +62,10 @@ final class Ownership implements Journal, RecordQueue.Submission {
 
   RecordQueue queue() {
     return queue;
+  }
+
+  Snapshots snapshots() {
+    return snapshots;
   }
 
   // ---------------------------------------------------------------- entries

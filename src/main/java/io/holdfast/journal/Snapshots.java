@@ -64,6 +64,14 @@ final class Snapshots {
     files.deleteOldSnapshots();
   }
 
+  /**
+   * By how many bytes the log grows before the next snapshot. At a fixed distance, data that keeps growing would be
+   * written again and again, at a quadratic cost.
+   */
+  static long dueAfter(JournalOptions options, long latestSnapshotBytes) {
+    return Math.max(options.getSnapshotBytes(), latestSnapshotBytes);
+  }
+
   /** The log has got another entry. Begins a snapshot if it is time for one. */
   void written(RecordQueue.Batch batch, TermIndex at) {
     if (!batch.endsAmidRecord()) {
@@ -72,7 +80,7 @@ final class Snapshots {
     bytes += batch.entry().length;
     records += batch.records();
     grown = true;
-    if ((bytes >= Math.max(options.getSnapshotBytes(), snapshotBytes) || records >= options.getSnapshotRecords())
+    if ((bytes >= dueAfter(options, snapshotBytes) || records >= options.getSnapshotRecords())
         && queue.isOpen() && busy.compareAndSet(false, true)) {
       bytes = 0;
       records = 0;

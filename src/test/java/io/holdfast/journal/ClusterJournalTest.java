@@ -320,6 +320,43 @@ class ClusterJournalTest {
     }
   }
 
+  /** @return the facts in all snapshots of the follower that has written the most */
+  private long capturedByAFollower() {
+    await("the copies", () -> voters.stream().anyMatch(voter -> voter.diary().size() == said));
+    return voters.stream().mapToLong(voter -> voter.replica.captured).max().orElseThrow();
+  }
+
+  @Test
+  void whatAFollowerWritesForEachFactStaysLevelAtTenTimesTheSize() throws Exception {
+    snapshotBytes = 10_000;
+    start(3);
+    say(60);
+    assertThat(capturedByAFollower()).isBetween(1L, 3 * said);
+    say(540);
+    assertThat(capturedByAFollower()).isBetween(said / 2, 3 * said);
+  }
+
+  @Test
+  void aFollowerWithAFullDiskDoesNotWaitUntilItsLogIsAsLargeAsItsSnapshot() throws Exception {
+    snapshotBytes = 10_000;
+    start(3);
+    Voter follower = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    append(Records.said("ann", 1, ++said, "w".repeat(1_000_000)));
+    await("a large snapshot", () -> hasSnapshot(follower));
+    follower.believedRoom = 999;
+    await("a full disk", () -> follower.journal.problem().isPresent());
+    say(20);
+    await("another attempt", () -> follower.replica.captured > 1);
+  }
+
+  private static boolean hasSnapshot(Voter voter) {
+    try {
+      return new LogFiles(voter.disk.resolve("journal")).snapshot() != null;
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
   /** The owner is alone, and the beginning of its log is gone. @return a voter that waits for its vote */
   private Voter newcomer() throws Exception {
     snapshotBytes = 20_000;

@@ -31,6 +31,7 @@ final class MemoryReplica implements Replica {
   final List<StoredRecord> others = new CopyOnWriteArrayList<>();
   private final Map<String, FactCodec> schema;
   private int facts;
+  volatile long captured; // facts, by all snapshots together
   volatile boolean owned; // whether its host decides
 
   MemoryReplica() {
@@ -113,6 +114,7 @@ final class MemoryReplica implements Replica {
   }
 
   private synchronized Captured captured(Diary diary) {
+    captured += diary.said.size();
     return new Captured(diary.made, diary.factNumber, List.of(), List.of(), List.of(),
         diary.said.stream().map(Records.Said::new).toArray(), Records.CODEC);
   }
