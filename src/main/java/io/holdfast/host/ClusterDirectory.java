@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Leadership.Term;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -73,27 +75,6 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private record Waiting(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
   }
 
-  /** The time in which this node owns the objects. */
-  private final class Reign implements Call.Rescue {
-    private volatile boolean over;
-
-    /** Another node has the object now, so the call goes on there. */
-    @Override
-    public boolean takes(Call call, HoldfastException failure) {
-      if (!over || !(failure instanceof Unavailable || failure instanceof Unknown || failure instanceof Broken)) {
-        return false;
-      }
-      boolean mayHaveRun = failure instanceof Unknown || call.madeFacts();
-      call.forgetFacts();
-      if (call instanceof NodeCall remote) {
-        remote.moved(mayHaveRun);
-      } else {
-        lost(call, false, mayHaveRun, failure.getMessage(), endOfWait());
-      }
-      return true;
-    }
-  }
-
   private final Vertx vertx;
   private final String nodeId;
   private final ContextInternal context;
@@ -105,16 +86,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private final ClusterJournal group; // null if this node is no voter
   private final boolean isFormer; // see FormerHosts
   private final ObjectPlaces places;
+  private final Leadership leadership;
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final Promise<Void> ready = Promise.promise();
-  private volatile String owner; // null while nobody is known to own the objects
-  private volatile Reign reign; // null unless this node owns the objects
-  private volatile Reign latestReign; // null if there was none; it may be over
-  private volatile boolean owns; // this node is about to reign, or does
   private volatile boolean cutOff;
   private volatile String latestOwner; // null if this node has known none since its start
   private volatile boolean closed;
-  private volatile long beganMs; // the latest reign of this node
+  private volatile long beganMs; // the latest term of this node
   private volatile Future<Void> introduced = Future.succeededFuture(); // the others have said what they have
   private long ownerTerm = -1; // this and the rest: used on the context
   private long heardOfOwnerMs;
@@ -137,12 +115,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     this.group = group;
     isFormer = group == null && !options.isCallsOnly() && members.shows(nodeId, FormerHosts.CHECK);
     clock = new ContextClock(context);
+    leadership = new Leadership(nodeId, this::rescue);
     places = new ObjectPlaces(nodeId, node -> members.nodes().contains(node));
     link = new NodeLink(vertx, context, nodeId, node -> members.nodes().contains(node), clock);
     nodes = new ClusterNodes(nodeId, link, members, options, group, new ClusterNodes.Listener() {
       @Override
       public void met(String node, String itsOwner) {
-        if (owns && !nodeId.equals(itsOwner)) {
+        if (leadership.isElected() && !nodeId.equals(itsOwner)) {
           introduce(node);
         }
       }
@@ -154,7 +133,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
       @Override
       public String owner() {
-        return owner;
+        return leadership.leader();
       }
     });
     control = Optional.of(new ClusterControl(this, nodes, link));
@@ -214,13 +193,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   @Override
   public boolean decides() {
-    return reign != null;
+    return leadership.serving() != null;
   }
 
   @Override
   public BooleanSupplier deposal() {
-    Reign now = reign;
-    return () -> now != null && now.over;
+    Term now = leadership.serving();
+    return () -> now != null && now.isOver();
   }
 
   /**
@@ -234,25 +213,17 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   /** Whether this node has all sessions: it decides, or begins to and is told about them by the other nodes. */
   boolean hasSessions() {
-    Reign latest = latestReign;
-    return owns && (reign != null || latest == null || latest.over);
+    return leadership.servesOrTakesOver();
   }
 
   /** The journal says whether this node owns the objects. */
   @Override
   public void changed(boolean ownsNow) {
-    owns = ownsNow;
     if (ownsNow) {
-      context.runOnContext(queued -> takeOver());
-      return;
-    }
-    Reign before = latestReign;
-    reign = null;
-    if (before != null) {
-      before.over = true;
-    }
-    if (nodeId.equals(owner)) {
-      owner = null;
+      Term term = leadership.elect();
+      context.runOnContext(queued -> takeOver(term));
+    } else {
+      leadership.stepDown();
     }
   }
 
@@ -264,20 +235,24 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   /** What the journal does in other clusters. */
   private void ownIfOldest() {
     boolean isOldest = FormerHosts.isOldest(nodeId, members, nodes.otherHosts());
-    if (isOldest && !owns && !closed && nodes.haveMet()) {
+    if (isOldest && !leadership.isElected() && !closed && nodes.haveMet()) {
       sessions.expectAll();
       changed(true);
-    } else if (!isOldest && owns) { // two halves have met
+    } else if (!isOldest && leadership.isElected()) { // two halves have met
       changed(false);
       sessions.disown();
     }
   }
 
   /** First the other nodes say what they have, so that no name is given twice and no living session ends. */
-  private void takeOver() {
+  private void takeOver(Term term) {
+    OptionalLong ofLog = isFormer ? OptionalLong.of(0) : group.ownTerm();
+    if (term.isOver() || ofLog.isEmpty()) { // else the others would follow this node instead of the next leader
+      return;
+    }
     beganMs = clock.nowMs();
-    ownerTerm = Math.max(ownerTerm + 1, isFormer ? 0 : group.term());
-    long term = ownerTerm;
+    ownerTerm = Math.max(ownerTerm + 1, ofLog.getAsLong());
+    long announced = ownerTerm;
     List<Future<Void>> all = new ArrayList<>();
     List<Future<Void>> first = new ArrayList<>();
     for (String node : nodes.others()) {
@@ -288,19 +263,26 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     introduced = Future.join(all).mapEmpty();
     Future.join(first).timeout(INTRODUCTIONS_MS, TimeUnit.MILLISECONDS).onComplete(done ->
         context.runOnContext(queued -> {
-          if (owns && ownerTerm == term) {
-            latestReign = new Reign();
-            reign = latestReign;
-            follow(nodeId);
+          if (ownerTerm == announced && leadership.serve(term)) {
+            sendTo(nodeId);
             log.info("this host owns the objects of the cluster now");
             whenOwning.run();
           }
         }));
   }
 
-  /** Whether this node knows all names, so that it can say that there is no object. */
-  private boolean knowsNames() {
-    return decides() && (introduced.isComplete() || clock.nowMs() - beganMs > LATE_INTRODUCTIONS_MS);
+  /**
+   * Whether this node can say that there is no such object, after the router has found none. A term may have begun
+   * since then, and brought the object back from the log.
+   */
+  private boolean knowsMissing(String name) {
+    Term term = leadership.serving();
+    if (term == null) {
+      return false;
+    }
+    LocalObject entry = objects.entry(name);
+    return (entry == null || !entry.revived && entry.dormant == null) && !term.isOver()
+        && (introduced.isComplete() || clock.nowMs() - beganMs > LATE_INTRODUCTIONS_MS);
   }
 
   /** Whether other nodes may still have to say which sessions live. */
@@ -328,7 +310,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private Future<Value> isOwner(String from, List<Value> arguments) {
     long term = ((IntValue) arguments.get(0)).value();
     boolean hasLog = !text(arguments.get(1)).equals(FormerHosts.NO_LOG);
-    if (hasLog ? term < ownerTerm : owns) { // without a log, terms say nothing; the oldest host asks until all agree
+    // Without a log, terms say nothing; the oldest host asks until all agree.
+    if (hasLog ? term < ownerTerm : leadership.isElected()) {
       return Future.failedFuture(new Unavailable("there is a later owner"));
     }
     Optional<String> foreign = nodes.refusal(text(arguments.get(1)));
@@ -337,13 +320,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     }
     ownerTerm = term;
     sessions.introduce(from, !hasLog); // before any call
-    follow(from);
+    leadership.follow(from);
+    sendTo(from);
     return Future.succeededFuture(Value.list(objects.inMemory().stream().map(Value::of).toList()));
   }
 
   /** Sends the calls there that wait for an owner, or for an answer of the one before. */
-  private void follow(String node) {
-    owner = node;
+  private void sendTo(String node) {
     latestOwner = node;
     heardOfOwnerMs = clock.nowMs();
     cutOff = false;
@@ -354,7 +337,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   /** An owner that hands over says itself which calls have not run. */
   private void lastOnesMoved(String now, boolean all) {
-    if (now.equals(owner)) {
+    if (now.equals(leadership.leader())) {
       nodes.others().stream().filter(other -> !other.equals(now)).forEach(other -> link.moved(other, all));
     }
   }
@@ -372,9 +355,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   private void left(String node) {
-    if (node.equals(owner)) {
-      owner = null;
-    }
+    leadership.left(node);
     boolean lost = places.left(node);
     link.left(node);
     sessions.left(node);
@@ -405,6 +386,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       }
       return over || each.call.isAnswered();
     });
+    String owner = leadership.leader();
     if (owner != null && !waiting.isEmpty()) {
       sendWaiting();
     }
@@ -412,7 +394,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       refreshedMs = nowMs;
       sessions.ledger().refresh(owner);
     }
-    if (reign != null && nowMs - relievedMs > RELIEF_MS && nodes.problem().isPresent()) {
+    if (decides() && nowMs - relievedMs > RELIEF_MS && nodes.problem().isPresent()) {
       relievedMs = nowMs;
       String why = nodes.problem().get();
       nodes.nextOwner().ifPresent(next -> handOver(next).onSuccess(done ->
@@ -446,23 +428,20 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   @Override
   public Future<Void> handOver() {
-    Optional<String> next = reign == null ? Optional.empty() : nodes.nextOwner();
+    Optional<String> next = decides() ? nodes.nextOwner() : Optional.empty();
     return next.isEmpty() ? Future.succeededFuture() : handOver(next.get());
   }
 
   /** Hands the objects over to that voter. Fails if this node keeps them. */
   Future<Void> handOver(String voter) {
-    Reign before = reign;
+    Term before = leadership.beginHandOver();
     if (before == null) {
       return Future.failedFuture(new Unavailable("this host does not own them now; try again in a moment"));
     }
-    owner = null; // new calls wait for the next owner
-    reign = null;
     return Future.succeededFuture().compose(begun -> nodes.announce(voter)).compose(told -> group.handOver(voter))
         .onFailure(e -> context.runOnContext(queued -> {
-          if (owns && !before.over) {
-            reign = before;
-            follow(nodeId);
+          if (leadership.serve(before)) {
+            sendTo(nodeId);
           }
         }));
   }
@@ -476,11 +455,26 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   @Override
   public boolean takes(Call call) {
-    Reign now = reign;
+    Term now = leadership.serving();
     if (now != null) {
       call.rescuedBy(now);
     }
     return now != null;
+  }
+
+  /** The term of the call has ended. Another node has the object now, so the call goes on there. */
+  private boolean rescue(Call call, HoldfastException failure) {
+    if (!(failure instanceof Unavailable || failure instanceof Unknown || failure instanceof Broken)) {
+      return false;
+    }
+    boolean mayHaveRun = failure instanceof Unknown || call.madeFacts();
+    call.forgetFacts();
+    if (call instanceof NodeCall remote) {
+      remote.moved(mayHaveRun);
+    } else {
+      lost(call, false, mayHaveRun, failure.getMessage(), endOfWait());
+    }
+    return true;
   }
 
   /** Runs a call of another node. */
@@ -492,9 +486,9 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       String at = placeOf(name).orElse(null);
       if (at != null && !at.equals(call.from())) {
         call.notHere(at);
-      } else if (knowsNames()) {
+      } else if (knowsMissing(name)) {
         call.fail(Router.notFound(call, places.missing(name)));
-      } else if (owns) { // in a moment, or another host does
+      } else if (leadership.isElected()) { // in a moment, or another host does
         await(call, false, false, endOfWait());
       } else {
         call.notHere(null);
@@ -513,7 +507,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     Optional<String> at = placeOf(name);
     if (at.isPresent()) {
       link.forward(at.get(), call, new Attempt(call, at.get(), false, false, endOfWait()));
-    } else if (knowsNames() || ObjectPlaces.saysNode(name)) {
+    } else if (knowsMissing(name) || ObjectPlaces.saysNode(name)) {
       call.fail(Router.notFound(call, places.missing(name)));
     } else if (decides()) {
       await(call, false, false, endOfWait());
@@ -540,7 +534,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
    * @param untilMs how long it waits for an owner
    */
   private void toOwner(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
-    String now = owner;
+    String now = leadership.leader();
     if (now == null) {
       await(call, repeats, mayHaveRun, untilMs);
     } else if (!now.equals(nodeId)) {
@@ -694,7 +688,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       return nodes.claimant();
     }
     return cutOff || group != null && group.isVoter() && !group.hasOwner() ? Optional.empty()
-        : Optional.ofNullable(owner);
+        : Optional.ofNullable(leadership.leader());
   }
 
   @Override

@@ -345,18 +345,19 @@ final class HostService implements HostOperations {
   }
 
   private Future<Created> findNow(String name) {
+    boolean led = directory.decides(); // before the lookup: a term that begins after it brings objects with it
     LocalObject local = objects.entry(name);
-    return local == null || local.lasts && !directory.decides() ? findElsewhere(name)
+    return local == null || local.lasts && !led ? findElsewhere(name, led)
         : there(local, name).map(object -> described(object, false))
-            .recover(e -> e instanceof ObjectGone ? findElsewhere(name) : Future.failedFuture(e));
+            .recover(e -> e instanceof ObjectGone ? findElsewhere(name, led) : Future.failedFuture(e));
   }
 
-  private Future<Created> findElsewhere(String name) {
+  private Future<Created> findElsewhere(String name, boolean led) {
     return objects.whenGone(name).compose(gone -> {
       Optional<String> at = directory.placeOf(name);
       return at.isPresent() ? this.<Created>ask(at.get(), "find", name)
           .recover(e -> Future.failedFuture(e instanceof ObjectGone ? LocalObjects.gone(name) : e))
-          : directory.decides() ? Future.failedFuture(LoneDirectory.noSuchObject(name))
+          : led && directory.decides() ? Future.failedFuture(LoneDirectory.noSuchObject(name))
           : alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner("find", name);
     });
   }
