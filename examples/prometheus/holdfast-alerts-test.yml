@@ -26,3 +26,43 @@ tests:
       - alertname: HoldfastCallsFail
         eval_time: 10m
         exp_alerts: []
+  - name: a cluster
+    interval: 1m
+    input_series:
+      # a restart, and later a loss
+      - {series: 'holdfast_cluster_voters{job="holdfast", instance="a", state="missing"}', values: '0 1 0 0 1x20'}
+      - {series: 'holdfast_cluster_voters{job="holdfast", instance="a", state="present"}', values: '3 2 3 3 2x20'}
+      - {series: 'holdfast_cluster_lag_entries{job="holdfast", instance="a", voter="b:7880"}', values: '0+200x20'}
+      - {series: 'holdfast_cluster_lag_entries{job="holdfast", instance="a", voter="c:7880"}', values: '0 900 2x20'}
+      - {series: 'holdfast_heap_limit_bytes{job="holdfast", instance="a"}', values: '1000x20'}
+      - {series: 'holdfast_heap_limit_bytes{job="holdfast", instance="b"}', values: '1000x20'}
+      - {series: 'jvm_memory_used_bytes{job="holdfast", instance="a", area="heap", id="old"}', values: '800x20'}
+      - {series: 'jvm_memory_used_bytes{job="holdfast", instance="a", area="heap", id="eden"}', values: '100x20'}
+      # garbage
+      - {series: 'jvm_memory_used_bytes{job="holdfast", instance="b", area="heap", id="old"}', values: '900x5 200 900x9'}
+      - {series: 'holdfast_journal_disk_free_bytes{job="holdfast", instance="a"}', values: '9000x60'}
+      - {series: 'holdfast_journal_disk_free_bytes{job="holdfast", instance="b"}', values: '9000-100x60'}
+    alert_rule_test:
+      - alertname: HoldfastVoterLost
+        eval_time: 3m
+        exp_alerts: []
+      - alertname: HoldfastVoterLost
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: holdfast}
+            exp_annotations: {summary: "The cluster misses 1 of its voters: run 'holdfast cluster status'"}
+      - alertname: HoldfastCopyLags
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, voter: "b:7880"}
+            exp_annotations: {summary: "The copy at b:7880 is 1400 entries behind the leader"}
+      - alertname: HoldfastHeapNearLimit
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, instance: a}
+            exp_annotations: {summary: "a uses 90% of the heap that objects may fill"}
+      - alertname: HoldfastDiskFillsUp
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, instance: b}
+            exp_annotations: {summary: "The disk of b is full within a day if this goes on"}

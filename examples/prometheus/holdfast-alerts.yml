@@ -38,6 +38,30 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} needs {{ $value | humanizeDuration }} to store an entry of its journal"
 
+      # The heap in use includes garbage, so it must stay high for a while.
+      - alert: HoldfastHeapNearLimit
+        expr: >-
+          sum by (job, instance) (jvm_memory_used_bytes{area="heap"})
+          / sum by (job, instance) (holdfast_heap_limit_bytes) > 0.85
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of the heap that objects may fill"
+
+      - alert: HoldfastVoterLost
+        expr: max by (job) (holdfast_cluster_voters{state="missing"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster misses {{ $value }} of its voters: run 'holdfast cluster status'"
+
+      - alert: HoldfastCopyLags
+        expr: max by (job, voter) (holdfast_cluster_lag_entries) > 100
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The copy at {{ $labels.voter }} is {{ $value }} entries behind the leader"
+
       - alert: HoldfastCallsFail
         expr: >-
           sum by (instance, code) (rate(holdfast_failures_total{code=~"Unavailable|Unknown|Broken"}[5m])) > 0

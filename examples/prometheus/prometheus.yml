@@ -5,4 +5,4 @@ rule_files: [holdfast-alerts.yml]
 scrape_configs:
   - job_name: holdfast
     static_configs:
-      - targets: ["127.0.0.1:7872"]
+      - targets: ["127.0.0.1:7872"] # of a cluster, list every host

@@ -36,6 +36,7 @@ final class MetricsPage implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private final Host host;
   private final ObjectMetrics objects;
+  private final ClusterMetrics cluster;
   private final MultiGauge quotaUsed;
   private final MultiGauge quotaLimit;
   private volatile Overview overview; // null until there is one
@@ -48,6 +49,7 @@ final class MetricsPage implements AutoCloseable {
     registry.config().meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
         .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
     objects = new ObjectMetrics(host, named, registry);
+    cluster = new ClusterMetrics(registry);
     quotaUsed = MultiGauge.builder("holdfast.quota.used").description("What the objects of a quota have")
         .register(registry);
     quotaLimit = MultiGauge.builder("holdfast.quota.limit").description("What the objects of a quota may have")
@@ -98,6 +100,7 @@ final class MetricsPage implements AutoCloseable {
     }
     quotaUsed.register(used, true);
     quotaLimit.register(limits, true);
+    host.clusterStatus().ifPresent(status -> cluster.update(status, host.nodeId()));
     return registry.scrape(FORMAT);
   }
 
