@@ -27,6 +27,22 @@ spec:
     - name: cluster
       port: 7880
 ---
+# Probes come from outside the pod, so HTTP listens on all addresses. It has no TLS: the proxy that browsers use is
+# 'kubectl port-forward holdfast-0 7872', and the NetworkPolicy lets only Prometheus reach the port besides.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: holdfast
+data:
+  holdfast.json: |
+    {
+      "http": {
+        "address": "0.0.0.0:7872",
+        "behindProxy": "http://localhost:7872",
+        "metrics": {"open": true}
+      }
+    }
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -37,7 +53,7 @@ spec:
     matchLabels:
       app: holdfast
 ---
-# Hosts reach each other at all ports, clients only at these two.
+# Hosts reach each other at all ports, clients only at two, and Prometheus at that of HTTP.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -55,6 +71,12 @@ spec:
     - ports:
         - port: 7870
         - port: 7871
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: 7872
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -88,6 +110,7 @@ spec:
           image: holdfast:0.2.0
           args:
             - serve
+            - --config=/etc/holdfast-settings/holdfast.json
             - --cluster=$(POD_IP):7880
             - --join=holdfast-0.holdfast-hosts:7880,holdfast-1.holdfast-hosts:7880,holdfast-2.holdfast-hosts:7880
             - --expect=3
@@ -106,11 +129,25 @@ spec:
               containerPort: 7870
             - name: python
               containerPort: 7871
+            - name: http
+              containerPort: 7872
             - name: cluster
               containerPort: 7880
-          readinessProbe: # the bridge opens when the host has all objects
-            tcpSocket:
-              port: bridge
+          startupProbe: # HTTP opens when the host has looked for the others; it does not wait for them
+            httpGet:
+              path: /health/live
+              port: http
+            periodSeconds: 2
+            failureThreshold: 150
+          livenessProbe:
+            httpGet:
+              path: /health/live
+              port: http
+            timeoutSeconds: 6 # the host waits 5 s for its event loops
+          readinessProbe:
+            httpGet:
+              path: /health/ready
+              port: http
             periodSeconds: 2
           resources:
             requests:
@@ -124,7 +161,13 @@ spec:
             - name: secrets
               mountPath: /etc/holdfast
               readOnly: true
+            - name: settings
+              mountPath: /etc/holdfast-settings
+              readOnly: true
       volumes:
+        - name: settings
+          configMap:
+            name: holdfast
         - name: secrets
           secret:
             secretName: holdfast

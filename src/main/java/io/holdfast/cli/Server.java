@@ -84,6 +84,7 @@ final class Server {
   private Bridge bridge;
   private PythonEntrance python;
   private HttpEntrance http;
+  private volatile boolean listening; // all listeners are open, and the declared objects are there
 
   /** Checks as much as possible before anything starts. */
   private Server(Settings settings, List<NamePattern> fresh, Terminal terminal) {
@@ -154,6 +155,7 @@ final class Server {
       }
       server.reload.complete(new SettingsReload(settings, again, terminal, server.vertx, server::use));
       StopSignal.onHangUp(server.reload.future().result()::run);
+      server.listening = true;
       server.announce();
       return stopRequested.future().compose(requested -> server.stop())
           .onFailure(problem -> LoggerFactory.getLogger(Server.class).warn("the stop was not clean", problem))
@@ -167,11 +169,13 @@ final class Server {
     return openVertx()
         .compose(opened -> {
           vertx = opened;
-          Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
-              failure instanceof BadJournal
-                  ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));
+          Promise<Host> begun = Promise.promise();
+          Future<Host> starting = Host.start(vertx, hostOptions(), begun::complete)
+              .recover(failure -> Future.failedFuture(failure instanceof BadJournal
+                  ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure))
+              .onFailure(begun::tryFail);
           cluster.ifPresent(joined -> vertx.setTimer(TELL_AFTER_MS, timer -> tellAwaited(joined, starting, "")));
-          return openHttp().compose(open -> starting);
+          return begun.future().compose(this::openHttp).compose(open -> starting);
         })
         .compose(started -> {
           host = started;
@@ -285,10 +289,9 @@ final class Server {
   }
 
   /** Before the host has started, so that it can say how far it is. */
-  private Future<Void> openHttp() {
-    Optional<Host> starting = Host.of(vertx); // none if it cannot start
-    return httpAt.isEmpty() || starting.isEmpty() ? Future.succeededFuture()
-        : HttpEntrance.start(starting.get(), httpOptions(httpAt.get())).<Void>map(opened -> {
+  private Future<Void> openHttp(Host starting) {
+    return httpAt.isEmpty() ? Future.succeededFuture()
+        : HttpEntrance.start(starting, httpOptions(httpAt.get()), () -> listening).<Void>map(opened -> {
           http = opened;
           return null;
         }).recover(failure -> leftOut(Setting.HTTP, httpAt.get(), failure));

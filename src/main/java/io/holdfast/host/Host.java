@@ -40,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -118,6 +119,7 @@ public final class Host implements Shareable {
         options.getMaxSessions(), options.getLongestLeaseMs(), journal);
     metrics = new Metrics(clock);
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
+    metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
     if (journal.durable()) {
       metrics.journal(journal::load);
     }
@@ -176,6 +178,12 @@ public final class Host implements Shareable {
    *     journal cannot be used
    */
   public static Future<Host> start(Vertx vertx, HostOptions options) {
+    return start(vertx, options, host -> { });
+  }
+
+  /** As above. @param starting gets the host while it reads its journal or waits for its cluster, if it gets so far */
+  @ApiStatus.Internal
+  public static Future<Host> start(Vertx vertx, HostOptions options, Consumer<Host> starting) {
     if (((VertxInternal) vertx).closeFuture().isClosed()) {
       return Future.failedFuture(new Unavailable("this Vert.x instance is closed; use another"));
     }
@@ -190,7 +198,10 @@ public final class Host implements Shareable {
       Directory directory = member.isPresent() ? inCluster(vertx, own, member.get())
           : new LoneDirectory(own.getJournal().node().orElseGet(() -> UUID.randomUUID().toString()),
               () -> of(vertx).filter(Host::hasEntrances).isPresent());
-      return new Host(vertx, own, types, directory).begin();
+      Host host = new Host(vertx, own, types, directory);
+      Future<Host> started = host.begin();
+      starting.accept(host);
+      return started;
     });
   }
 
@@ -333,7 +344,7 @@ public final class Host implements Shareable {
     if (ofCopy.isPresent()) {
       return ofCopy;
     }
-    return !router.isOpen() ? Optional.of("the host is starting")
+    return !router.isOpen() || !directory.ready().succeeded() ? Optional.of("the host is starting")
         : heap.isFull() ? Optional.of("its memory is nearly full") : Optional.empty();
   }
 

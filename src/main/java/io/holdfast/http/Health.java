@@ -11,17 +11,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Tells whoever runs the host whether it works. Thread-safe. */
 final class Health {
   private final Host host;
   private final long patienceMs;
+  private final BooleanSupplier hasStarted;
   private volatile boolean stopping;
 
-  /** @param patienceMs how long an event loop may be busy with one task */
-  Health(Host host, long patienceMs) {
+  /**
+   * @param patienceMs how long an event loop may be busy with one task
+   * @param hasStarted whether the other listeners of the process are open
+   */
+  Health(Host host, long patienceMs, BooleanSupplier hasStarted) {
     this.host = host;
     this.patienceMs = patienceMs;
+    this.hasStarted = hasStarted;
   }
 
   /** The process is about to stop: from now on it is not ready. */
@@ -44,7 +50,8 @@ final class Health {
 
   /** Whether the host takes calls, also those that change something. */
   void ready(RoutingContext request) {
-    answer(request, "ready", stopping ? Optional.of("the host is stopping") : host.notReady());
+    answer(request, "ready", stopping ? Optional.of("the host is stopping") : host.notReady()
+        .or(() -> hasStarted.getAsBoolean() ? Optional.empty() : Optional.of("the host is starting")));
   }
 
   private static void answer(RoutingContext request, String name, Optional<String> problem) {

@@ -23,12 +23,15 @@ import io.vertx.ext.web.handler.StaticHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The entrance for browsers, monitoring and programs that speak HTTP: a page that shows what is stuck, metrics, health,
- * and calls on objects. It works as soon as the host begins to start, so that it can say how far it is:
+ * and calls on objects. It works as soon as the host begins to start, so that it can say how far it is. On an
+ * event loop, wait for the start instead: there {@code Host.of} does not find the host at once.
  *
  * <pre>{@code
  * Future<Host> starting = Host.start(vertx, hostOptions);
@@ -67,7 +70,7 @@ public final class HttpEntrance {
   private MetricsPage metrics; // guarded by this; null until somebody asks
 
   /** @param onlyHere whether nobody beyond this machine reaches it */
-  private HttpEntrance(Host host, HttpOptions given, boolean onlyHere) {
+  private HttpEntrance(Host host, HttpOptions given, boolean onlyHere, BooleanSupplier hasStarted) {
     this.host = host;
     options = new HttpOptions(given);
     limiter = new ConnectionLimiter(log, "limits.http.connections", options.connections, options.strangers,
@@ -76,7 +79,7 @@ public final class HttpEntrance {
     signIns = new SignIns(host, options, requests, limiter);
     calls = new Calls(host, options);
     live = new LiveOverview(host, options, calls);
-    health = new Health(host, options.loopMs);
+    health = new Health(host, options.loopMs, hasStarted);
     bodies = new BodyMemory(host.frameMemory(), options.bodyBytes);
     router = routes(onlyHere);
     sweep = host.vertx().setPeriodic(SWEEP_EVERY_MS, tick -> {
@@ -94,6 +97,12 @@ public final class HttpEntrance {
    *     {@link MissingDependency} without {@code io.vertx:vertx-web}
    */
   public static Future<HttpEntrance> start(Host host, HttpOptions options) {
+    return start(host, options, () -> true);
+  }
+
+  /** As above. @param hasStarted whether the rest of the process has; before that, health says that it is not ready */
+  @ApiStatus.Internal
+  public static Future<HttpEntrance> start(Host host, HttpOptions options, BooleanSupplier hasStarted) {
     try {
       MissingDependency.require("io.vertx.ext.web.Router", "the HTTP entrance", "io.vertx:vertx-web");
     } catch (MissingDependency e) {
@@ -106,7 +115,7 @@ public final class HttpEntrance {
       });
       return own.proxy == null && own.isLoopback();
     }).compose(onlyHere -> {
-      HttpEntrance entrance = new HttpEntrance(host, own, onlyHere);
+      HttpEntrance entrance = new HttpEntrance(host, own, onlyHere, hasStarted);
       return entrance.listen().recover(e -> entrance.stop().transform(stopped -> Future.failedFuture(e)));
     });
   }
@@ -116,7 +125,7 @@ public final class HttpEntrance {
    * TLS and of limits for connections.
    */
   public static HttpEntrance mounted(Host host, HttpOptions options) {
-    return new HttpEntrance(host, options, false);
+    return new HttpEntrance(host, options, false, () -> true);
   }
 
   static String version() {

@@ -1,9 +1,12 @@
 package io.holdfast.cli;
 
+import static io.holdfast.cli.KubernetesManifest.at;
+import static io.holdfast.cli.KubernetesManifest.container;
+import static io.holdfast.cli.KubernetesManifest.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.hazelcast.shaded.org.snakeyaml.engine.v2.api.Load;
-import com.hazelcast.shaded.org.snakeyaml.engine.v2.api.LoadSettings;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,42 +15,20 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /** The manifest is valid YAML, 'serve' accepts its arguments, and its parts agree with each other. */
 class KubernetesManifestTest {
-  private static final Path MANIFEST = Path.of("examples/kubernetes/holdfast.yaml");
-
-  private final List<Object> resources = new ArrayList<>();
   private ParseResult serve;
 
   @BeforeEach
-  void read() throws Exception {
-    new Load(LoadSettings.builder().build()).loadAllFromString(Files.readString(MANIFEST)).forEach(resources::add);
+  void read() {
     List<String> arguments = new ArrayList<>();
     ((List<?>) at(container(), "args")).forEach(argument -> arguments.add((String) argument));
     assertThat(arguments.remove(0)).isEqualTo("serve");
     serve = new CommandLine(new ServeCommand()).parseArgs(arguments.toArray(String[]::new)); // refuses unknown options
-  }
-
-  /** Follows keys of maps and positions in lists. */
-  private static Object at(Object from, Object... path) {
-    Object found = from;
-    for (Object step : path) {
-      found = found instanceof List<?> list ? list.get((int) step) : ((Map<?, ?>) found).get(step);
-      assertThat(found).as("%s in %s", step, from).isNotNull();
-    }
-    return found;
-  }
-
-  private Object resource(String kind, String name) {
-    return resources.stream().filter(each -> at(each, "kind").equals(kind) && at(each, "metadata", "name").equals(name))
-        .findFirst().orElseThrow();
-  }
-
-  private Object container() {
-    return at(resource("StatefulSet", "holdfast"), "spec", "template", "spec", "containers", 0);
   }
 
   private static List<Object> each(Object list, String key) {
@@ -93,9 +74,26 @@ class KubernetesManifestTest {
   }
 
   @Test
+  void probesAskTheHttpListenerWhichOnlyMonitoringReachesBesides(@TempDir Path directory) throws Exception {
+    String settings = KubernetesManifest.settings();
+    Files.writeString(directory.resolve("holdfast.json"), settings);
+    Ended checked = CommandRun.run(directory, Map.of(), "serve", "--check", "--config", "holdfast.json");
+    assertThat(checked.code()).as("%s", checked).isZero();
+    String address = new JsonObject(settings).getJsonObject("http").getString("address");
+    assertThat(address).startsWith("0.0.0.0:");
+    int http = Integer.parseInt(address.substring("0.0.0.0:".length()));
+    assertThat(at(container(), "ports", 2)).isEqualTo(Map.of("name", "http", "containerPort", http));
+    assertThat(List.of("startupProbe", "livenessProbe", "readinessProbe")).allSatisfy(probe ->
+        assertThat(at(container(), probe, "httpGet", "port")).isEqualTo("http"));
+    Object monitoring = at(resource("NetworkPolicy", "holdfast"), "spec", "ingress", 2);
+    assertThat(each(at(monitoring, "ports"), "port")).containsExactly(http);
+    assertThat((List<?>) at(monitoring, "from")).hasSize(1);
+  }
+
+  @Test
   void secretsAndDataAreOnTheirVolumes() {
     List<String> mounts = each(at(container(), "volumeMounts"), "mountPath").stream().map(String::valueOf).toList();
-    assertThat(List.of(option("--data"), option("--cluster-secret-file"), option("--authkey-file"))).allSatisfy(file ->
-        assertThat(mounts).anySatisfy(mount -> assertThat(file).startsWith(mount + "/")));
+    assertThat(List.of("--data", "--cluster-secret-file", "--authkey-file", "--config")).allSatisfy(name ->
+        assertThat(mounts).anySatisfy(mount -> assertThat(option(name)).startsWith(mount + "/")));
   }
 }

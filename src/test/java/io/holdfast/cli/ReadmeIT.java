@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,14 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The README's programs are examples, and its commands, one after the other as a reader types them, print what stands
  * behind them. Only the fixed ports are replaced. JavaArtifactIT runs those for Java programs, and NodeClientIT the
- * program for Node. The commands that start three hosts are those of docs/cluster.md.
+ * program for Node. ClusterGuideIT runs the commands that start three hosts.
  */
 @LongTest
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: {2,}# (.*))?");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
-  private static final Pattern CLUSTER = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");
   private static final String BRIDGE = "127.0.0.1:7870";
   private static final String PYTHON = "127.0.0.1:7871";
 
@@ -49,7 +44,7 @@ class ReadmeIT {
     return blocks(language, Files.readString(Path.of("README.md")));
   }
 
-  private static List<String> blocks(String language, String page) {
+  static List<String> blocks(String language, String page) {
     return BLOCK.matcher(page).results()
         .filter(block -> block.group(1).equals(language)).map(block -> block.group(2)).toList();
   }
@@ -107,57 +102,6 @@ class ReadmeIT {
       }
     }
     assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(4);
-  }
-
-  @Test
-  void threeHostsSurviveTheLossOfOne() throws Exception {
-    Matcher section = CLUSTER.matcher(Files.readString(Path.of("docs/cluster.md")));
-    assertThat(section.find()).isTrue();
-    List<String> blocks = blocks("bash", section.group());
-    assertThat(blocks).hasSize(2);
-    Path holdfast = directory.resolve("holdfast");
-    Files.writeString(holdfast, "#!/bin/sh\nexec '" + String.join("' '", HostJvm.command()) + "' \"$@\"\n");
-    assertThat(holdfast.toFile().setExecutable(true)).isTrue();
-    int ports = freePorts();
-    try (HoldfastProcess shell = HoldfastProcess.startCommand(directory, Map.of(), List.of("bash"))) {
-      try {
-        shell.type(atPorts(ports, blocks.get(0)));
-        for (int i = 0; i < 3; i++) {
-          shell.awaitLine("READY ");
-        }
-        for (String line : blocks.get(1).split("\n")) {
-          Matcher command = COMMAND.matcher(line);
-          assertThat(command.matches()).as(line).isTrue();
-          shell.type(atPorts(ports, line));
-          if (command.group(3) != null) {
-            assertThat(shell.awaitLine("")).as(line).isEqualTo(command.group(3));
-          }
-        }
-      } finally {
-        shell.descendants().forEach(ProcessHandle::destroyForcibly);
-      }
-    }
-  }
-
-  /** The page uses the ports 7871 to 7873, 7881 to 7883 and 7891 to 7893. */
-  private static String atPorts(int first, String commands) {
-    return commands.replace(":787", ":" + first / 10).replace(":788", ":" + (first / 10 + 1))
-        .replace(":789", ":" + (first / 10 + 2));
-  }
-
-  /** A multiple of ten; the ports that take the place of those on the page are free. */
-  private static int freePorts() {
-    return IntStream.iterate(20_000, first -> first + 30).limit(500) // below the ports that the system gives to others
-        .filter(first -> IntStream.of(1, 2, 3, 11, 12, 13, 21, 22, 23).allMatch(port -> isFree(first + port)))
-        .findFirst().orElseThrow();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket listening = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return listening.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 
   private static void set(Map<String, String> environment, String setting) {

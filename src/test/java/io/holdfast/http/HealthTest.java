@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,16 @@ class HealthTest {
 
   private Program ask(HttpEntrance http) {
     return new Program(vertx, http.port());
+  }
+
+  @Test
+  void aHostIsNotReadyBeforeTheRestOfItsProcessHasStarted() {
+    AtomicBoolean hasStarted = new AtomicBoolean();
+    Program probe = ask(await(HttpEntrance.start(await(startHost()), OPTIONS, hasStarted::get)));
+    assertThat(probe.get("/health/live").status()).isEqualTo(200);
+    assertThat(probe.get("/health/ready").json().getString("why")).isEqualTo("the host is starting");
+    hasStarted.set(true);
+    assertThat(probe.get("/health/ready").status()).isEqualTo(200);
   }
 
   @Test
