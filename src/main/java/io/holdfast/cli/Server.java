@@ -86,6 +86,7 @@ final class Server {
   private Bridge bridge;
   private PythonEntrance python;
   private HttpEntrance http;
+  private volatile boolean listening; // all listeners are open, and the declared objects are there
 
   /** Checks as much as possible before anything starts. */
   private Server(Settings settings, List<NamePattern> fresh, Terminal terminal) {
@@ -157,6 +158,7 @@ final class Server {
       }
       server.reload.complete(new SettingsReload(settings, again, terminal, server.vertx, server::use));
       StopSignal.onHangUp(server.reload.future().result()::run);
+      server.listening = true;
       server.announce();
       return stopRequested.future().compose(requested -> server.stop())
           .onFailure(problem -> LoggerFactory.getLogger(Server.class).warn("the stop was not clean", problem))
@@ -173,11 +175,13 @@ final class Server {
           return vertx.deployVerticle(actors); // first, so that no call finds the host without them
         })
         .compose(deployed -> {
-          Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
-              failure instanceof BadJournal
-                  ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));
+          Promise<Host> begun = Promise.promise();
+          Future<Host> starting = Host.start(vertx, hostOptions(), begun::complete)
+              .recover(failure -> Future.failedFuture(failure instanceof BadJournal
+                  ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure))
+              .onFailure(begun::tryFail);
           cluster.ifPresent(joined -> vertx.setTimer(TELL_AFTER_MS, timer -> tellAwaited(joined, starting, "")));
-          return openHttp().compose(open -> starting);
+          return begun.future().compose(this::openHttp).compose(open -> starting);
         })
         .compose(started -> {
           host = started;
@@ -291,10 +295,9 @@ final class Server {
   }
 
   /** Before the host has started, so that it can say how far it is. */
-  private Future<Void> openHttp() {
-    Optional<Host> starting = Host.of(vertx); // none if it cannot start
-    return httpAt.isEmpty() || starting.isEmpty() ? Future.succeededFuture()
-        : HttpEntrance.start(starting.get(), httpOptions(httpAt.get())).<Void>map(opened -> {
+  private Future<Void> openHttp(Host starting) {
+    return httpAt.isEmpty() ? Future.succeededFuture()
+        : HttpEntrance.start(starting, httpOptions(httpAt.get()), () -> listening).<Void>map(opened -> {
           http = opened;
           return null;
         }).recover(failure -> leftOut(Setting.HTTP, httpAt.get(), failure));

@@ -420,7 +420,7 @@ final class ClusterNodes {
   }
 
   /** All voters must read what is written from now on, also those that are away: they may come back as they were. */
-  private void raiseProtocol() {
+  void raiseProtocol() {
     List<Optional<String>> others = voters().stream().filter(id -> !id.equals(group.id())).map(this::nodeOf).toList();
     if (others.stream().allMatch(Optional::isPresent)) {
       group.raise(others.stream().mapToInt(node -> nodes.get(node.get()).protocol)
