@@ -85,7 +85,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.2.0
+          image: holdfast:0.3.0
           args:
             - serve
             - --cluster=$(POD_IP):7880

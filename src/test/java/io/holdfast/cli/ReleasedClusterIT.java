@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
 class ReleasedClusterIT {
@@ -60,11 +62,12 @@ class ReleasedClusterIT {
   }
 
   @LongTest
-  @Test
-  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"970a4f76", "6277ddce"})
+  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
-    unpack("970a4f76/cluster.tar.gz", directory);
+    unpack(version + "/cluster.tar.gz", directory);
     String seed = ClusterOfHosts.freeAddress();
     ClusterOptions options = new ClusterOptions(LOOPBACK, 0, content("secret")).addSeed(seed);
     List<Vertx> members = List.of(join(new ClusterOptions(LOOPBACK, port(seed), content("secret"))), join(options),
@@ -85,7 +88,7 @@ class ReleasedClusterIT {
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
 
-    URL programs = RELEASED.resolve("970a4f76/programs.jar").toUri().toURL();
+    URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
     try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
       Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
       run.setAccessible(true);

@@ -42,7 +42,7 @@ class ReleasedIT {
 
   @LongTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
   void whatWorkedWithAReleasedVersionWorks(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");

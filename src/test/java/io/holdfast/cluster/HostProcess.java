@@ -31,7 +31,7 @@ public final class HostProcess {
   private final List<String> said = new ArrayList<>(); // on both outputs; guarded by this
   private int start; // where the lines of the latest start begin; guarded by this
   private Process process; // null before the first start
-  private String patches = ""; // a directory with classes that it uses instead of its own; empty for none
+  private String classPath = HostJvm.CLASS_PATH;
 
   /**
    * Starts nothing yet.
@@ -55,16 +55,19 @@ public final class HostProcess {
 
   /** From its next start on, it is of another version. @param classes has those that differ; empty for none */
   void replaceVersion(String classes) {
-    patches = classes;
+    classPath = classes.isEmpty() ? HostJvm.CLASS_PATH : classes + File.pathSeparator + HostJvm.CLASS_PATH;
+  }
+
+  /** From its next start on, it is of another version. @param whole the class path, with its libraries */
+  void replaceClassPath(String whole) {
+    classPath = whole;
   }
 
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
     List<String> command = HostJvm.commandInCluster("-Xmx256m");
-    if (!patches.isEmpty()) {
-      command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? patches + File.pathSeparator + each : each);
-    }
+    command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--http", "off", "--data", data().toString()));
     command.addAll(arguments);
     Files.createDirectories(directory);

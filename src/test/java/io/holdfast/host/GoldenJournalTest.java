@@ -88,7 +88,7 @@ class GoldenJournalTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
   void whatWasWrittenIsReadAsItWas(String version) throws Exception {
     copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
     if (version.equals("25e2062")) {

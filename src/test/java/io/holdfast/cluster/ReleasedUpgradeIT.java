@@ -1,0 +1,173 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.journal.Protocol;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.vertx.core.Vertx;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Three hosts of a released version, with its own libraries, are replaced by those of this build while clients use
+ * them. See {@code src/test/released/README.md}.
+ */
+@LongTest
+@ExtendWith(HostLogs.class)
+class ReleasedUpgradeIT {
+  private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final List<CountingClient> clients = new ArrayList<>();
+  private ClusterOfHosts cluster;
+
+  static Stream<Path> released() {
+    return Stream.of(RELEASED.toFile().listFiles()).map(each -> each.toPath().resolve("host.jar"))
+        .filter(Files::exists).sorted();
+  }
+
+  @BeforeEach
+  void begin() throws Exception {
+    cluster = new ClusterOfHosts(directory);
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    cluster.close();
+    Calls.await(vertx.close(), "the end of Vert.x");
+    for (CountingClient client : clients) {
+      client.stop();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("released")
+  void oneHostAfterTheOtherIsReplacedAndNoCallFails(Path jar) throws Exception {
+    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    startCluster(jar);
+    HostProcess owner = cluster.owner();
+    List<HostProcess> others = cluster.others();
+    assertThat(values("write", owner)).endsWith("values are written");
+    for (HostProcess host : cluster.hosts()) {
+      clients.add(new CountingClient(cluster.connect(vertx, host, owner, others.get(0), others.get(1)), "at-" + host));
+    }
+
+    // A released leader needs new followers for its quorum. Then a new leader needs a released follower.
+    upgrade(others.get(0));
+    others.get(1).stop();
+    awaitAnswers();
+    others.get(1).start().awaitReady();
+    makeLeader(others.get(0));
+    owner.stop();
+    awaitAnswers();
+    startUpgraded(owner);
+    upgrade(others.get(1));
+
+    int protocol = Protocol.OWN.latest();
+    if (protocol > latestProtocolOf(jar)) {
+      cluster.owner().await("the protocol of this build",
+          line -> line.contains("all hosts that vote read protocol " + protocol));
+    }
+    awaitAnswers();
+    for (CountingClient client : clients) {
+      client.close();
+      assertThat(client.mistakes()).isEmpty();
+      assertThat(client.failures()).isEmpty();
+    }
+    assertThat(values("check", others.get(1))).endsWith("values are there");
+  }
+
+  private void startCluster(Path jar) throws Exception {
+    List<String> arguments = new ArrayList<>(List.of("--expect", "3"));
+    Files.readAllLines(RELEASED.resolve("declared.txt")).forEach(line -> arguments.addAll(List.of("--declare", line)));
+    cluster.add(3, arguments.toArray(String[]::new));
+    String classPath = jar + File.pathSeparator + librariesOf(jar);
+    cluster.hosts().forEach(host -> host.replaceClassPath(classPath));
+    cluster.startAll();
+    for (HostProcess host : cluster.hosts()) {
+      assertThat(host.awaitReady().getString("version")).isEqualTo(packageOf(jar).getImplementationVersion());
+    }
+  }
+
+  private void upgrade(HostProcess host) throws Exception {
+    awaitAnswers();
+    host.stop();
+    startUpgraded(host);
+  }
+
+  private static void startUpgraded(HostProcess host) throws Exception {
+    host.replaceClassPath(HostJvm.CLASS_PATH);
+    host.start().awaitReady();
+  }
+
+  private void makeLeader(HostProcess host) throws Exception {
+    Place place = cluster.placeOf(host);
+    List<String> command = HostJvm.command();
+    command.addAll(List.of("cluster", "move", "--at", place.bridge(), place.cluster()));
+    require(command, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY));
+  }
+
+  private void awaitAnswers() throws InterruptedException {
+    for (CountingClient client : clients) {
+      client.awaitAnswer();
+    }
+  }
+
+  /** The last line of {@code values.py}. */
+  private String values(String action, HostProcess at) throws Exception {
+    Place place = cluster.placeOf(at);
+    List<String> said = PythonScript.run(PythonScript.newest().orElseThrow(), RELEASED.resolve("values.py"), action,
+        place.bridge(), place.python(), Files.writeString(directory.resolve("authkey"), HostProcess.KEY));
+    return said.get(said.size() - 1);
+  }
+
+  private String librariesOf(Path jar) throws Exception {
+    try (FileSystem files = FileSystems.newFileSystem(jar)) {
+      Files.copy(files.getPath("META-INF/maven/io.holdfast/holdfast/pom.xml"), directory.resolve("pom.xml"));
+    }
+    require(List.of("mvn", "-q", "-B", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath",
+        "-Dmdep.includeScope=runtime", "-Dmdep.outputFile=libraries"), Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED));
+    return Files.readString(directory.resolve("libraries")).strip();
+  }
+
+  private void require(List<String> command, Map<String, String> environment) throws Exception {
+    Ended ended = HoldfastProcess.startCommand(directory, environment, command).ended();
+    assertThat(ended.code()).as("%s: %s", command, ended).isZero();
+  }
+
+  private static Package packageOf(Path jar) throws Exception {
+    try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+      return released.loadClass(Protocol.class.getName()).getPackage();
+    }
+  }
+
+  private static int latestProtocolOf(Path jar) throws Exception {
+    try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+      Class<?> protocol = released.loadClass(Protocol.class.getName());
+      return (int) protocol.getMethod("latest").invoke(protocol.getField("OWN").get(null));
+    }
+  }
+}
