@@ -62,13 +62,19 @@ final class CallMaker {
   Future<Object> call(Reference reference, String operation, Arguments arguments, Caller holder, CallTerms terms,
       Wait wait, boolean persists, Function<Value, ?> converter) {
     Promise<Object> promise = promise();
-    CallRequest request = new CallRequest(reference, operation, arguments, !wait.isNone(), persists, holder, terms,
-        deadline(terms, wait), converter, Origin.current(), trace(operation, promise), promise);
+    long deadline = deadline(terms, wait);
+    TraceContext trace = trace(operation, promise);
+    CallRequest request = new CallRequest(reference, reference.begin(), operation, arguments, !wait.isNone(), persists,
+        holder, terms, deadline, converter, Origin.current(), trace, promise);
     CallTarget target = reference.target();
     if (target != null) {
       send(target, request);
     } else {
-      reference.await(Reference.LAST, found -> sendTo(found, request));
+      try {
+        reference.await(request.order(), found -> sendTo(found, request));
+      } finally {
+        request.callEnded();
+      }
     }
     return promise.future();
   }
@@ -80,6 +86,7 @@ final class CallMaker {
 
   private void sendTo(Future<RefValue> found, CallRequest request) {
     if (found.succeeded()) {
+      request.callBegins();
       send(Reference.target(found.result()), request);
     } else {
       request.fail(HoldfastException.ofCallNotMade(found.cause()));
@@ -100,6 +107,7 @@ final class CallMaker {
     CallTerms terms = request.terms();
     HoldEnd loss = terms.guardHold() == null ? null : terms.guardHold().loss(terms.guard().token());
     if (loss != null) {
+      request.callEnded();
       request.fail(new NotOwner(target.name() + "." + request.operation() + " was not sent: the lock '"
           + terms.guard().lock() + "', which guards it, was lost: " + loss.name().toLowerCase(Locale.ROOT)));
       return;
@@ -145,7 +153,7 @@ final class CallMaker {
     if (failure instanceof ObjectGone gone && at != null && at.isByName()
         && (!request.waits() || Reference.cameLate(gone))) {
       at.renew(call.target());
-      at.await(call.caller().callId(), found -> {
+      at.await(request.order(), found -> {
         if (found.succeeded() && Reference.target(found.result()).equals(call.target())) {
           request.fail(gone); // it has ended, and the host still finds it
         } else {
@@ -161,6 +169,7 @@ final class CallMaker {
       }
       after(PERSISTENCE_MS, () -> {
         if (isSessionOf(call)) {
+          request.callBegins();
           send(call.target(), request, Call.NO_DEADLINE);
         } else {
           request.fail(failure);

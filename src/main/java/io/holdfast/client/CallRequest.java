@@ -14,6 +14,7 @@ import java.util.function.Function;
  * may refuse a release for a while.
  *
  * @param at finds the object; null if the program gave its target itself
+ * @param order its place among the calls of {@code at}
  * @param waits whether the call may wait in the object
  * @param persists whether it goes on when nobody waits for it any more, until the host has it or the session has ended:
  *     the program may be over, and others wait for what it releases
@@ -22,15 +23,29 @@ import java.util.function.Function;
  * @param converter makes what the caller takes of the result, or throws IllegalArgumentException with the reason; null
  *     when whoever waits for the promise converts the value, or wants it as it is
  */
-record CallRequest(Reference at, String operation, Arguments arguments, boolean waits, boolean persists, Caller holder,
-    CallTerms terms, long deadlineMs, Function<Value, ?> converter, Origin origin, TraceContext trace,
+record CallRequest(Reference at, long order, String operation, Arguments arguments, boolean waits, boolean persists,
+    Caller holder, CallTerms terms, long deadlineMs, Function<Value, ?> converter, Origin origin, TraceContext trace,
     Promise<Object> promise) {
 
   /** A request of a program that gives the target itself, and converts the result itself. It may wait. */
   static CallRequest plain(String operation, Arguments arguments, boolean persists, Caller holder, long deadlineMs,
       Origin origin, TraceContext trace, Promise<Object> promise) {
-    return new CallRequest(null, operation, arguments, true, persists, holder, CallTerms.NONE, deadlineMs, null, origin,
-        trace, promise);
+    return new CallRequest(null, Reference.LAST, operation, arguments, true, persists, holder, CallTerms.NONE,
+        deadlineMs, null, origin, trace, promise);
+  }
+
+  /** Another call is made for it. See {@link Reference#begin}. */
+  void callBegins() {
+    if (at != null) {
+      at.begin();
+    }
+  }
+
+  /** Its present call is over. See {@link Reference#end}. */
+  void callEnded() {
+    if (at != null) {
+      at.end();
+    }
   }
 
   void fail(HoldfastException failure) {

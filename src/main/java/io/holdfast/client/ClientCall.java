@@ -151,9 +151,11 @@ final class ClientCall extends Call {
     if (caller().repeatable()) {
       calls.answered(this); // not earlier: the object still knows what it removed
     }
+    boolean goesOn = failure != null && calls.goesOn(this, failure);
+    request.callEnded(); // not earlier: a request that goes on has its place among the waiting ones now
     if (failure == null) {
       request.promise().tryComplete(converted == null ? result : converted);
-    } else if (!calls.goesOn(this, failure)) {
+    } else if (!goesOn) {
       request.fail(failure);
     }
   }

@@ -16,10 +16,11 @@ import java.util.regex.Pattern;
  * When it cannot be found, the waiting calls fail and the next call searches again. Thread-safe.
  *
  * <p>A reference by name means the name: when its object is gone, {@link #renew} finds or makes the next one. Any other
- * means one object for ever.
+ * means one object for ever. No call goes to the next object while one may still come back from the earlier object, so
+ * each call is counted from {@link #begin} to {@link #end}.
  */
 final class Reference {
-  /** The order of a call that was not sent yet: behind all that were. */
+  /** The order of what has none from {@link #begin}: behind all calls that were made before. */
   static final long LAST = Long.MAX_VALUE;
 
   /** What hosts say to a call that came after the end of its object. */
@@ -30,17 +31,19 @@ final class Reference {
   }
 
   private final Supplier<Future<RefValue>> search;
-  private final boolean byName;
+  private final CallsUnderWay underWay; // null unless it is by name
   private volatile Future<RefValue> found;
   private volatile CallTarget target;
+  private volatile boolean draining; // the next object is found, and calls to the earlier one are under way
 
   // guarded by this
   private List<WaitingCall> waiting = new ArrayList<>(0);
   private boolean searching = true;
+  private CallTarget used; // where calls went last; null before the first
 
   private Reference(Supplier<Future<RefValue>> search, boolean byName) {
     this.search = search;
-    this.byName = byName;
+    underWay = byName ? new CallsUnderWay() : null;
     search();
   }
 
@@ -66,7 +69,7 @@ final class Reference {
   private void search() {
     Future<RefValue> result = search.get();
     found = result;
-    result.onComplete(done -> settle(result));
+    result.onComplete(done -> searched(result));
   }
 
   /** The latest search. */
@@ -81,7 +84,26 @@ final class Reference {
 
   /** Whether another object can take the place of one that is gone. */
   boolean isByName() {
-    return byName;
+    return underWay != null;
+  }
+
+  /**
+   * A call is about to be sent. It must not read {@link #target} before.
+   *
+   * @return its order, for {@link #await}
+   */
+  long begin() {
+    return underWay == null ? LAST : underWay.begin();
+  }
+
+  /** A call that has begun is answered, or waits here. */
+  void end() {
+    if (underWay != null) {
+      underWay.end();
+      if (draining) {
+        settleIfDrained();
+      }
+    }
   }
 
   /** Whether the object had ended before the call came. Otherwise the call may have waited in it. */
@@ -99,29 +121,64 @@ final class Reference {
   /**
    * Runs the call when the object has been found, or cannot be.
    *
-   * @param order the call's number if it was sent before, so that it keeps its place; otherwise {@link #LAST}
+   * @param order from the first {@link #begin} of the call, so that it keeps its place; or {@link #LAST}
    */
   void await(long order, Consumer<Future<RefValue>> call) {
-    boolean isFound;
+    Future<RefValue> present;
     synchronized (this) {
-      isFound = target != null;
-      if (!isFound) {
-        int place = waiting.size();
-        while (place > 0 && waiting.get(place - 1).order > order) {
-          place--;
-        }
-        waiting.add(place, new WaitingCall(order, call));
+      present = target == null ? null : found;
+      if (present == null) {
+        enqueue(new WaitingCall(order == LAST && isByName() ? underWay.nextNumber() : order, call));
         if (searching) {
           return;
         }
         searching = true;
       }
     }
-    if (isFound) {
-      call.accept(found);
+    if (present != null) {
+      call.accept(present);
     } else {
       search();
     }
+  }
+
+  private void enqueue(WaitingCall call) {
+    int place = waiting.size();
+    while (place > 0 && waiting.get(place - 1).order > call.order) {
+      place--;
+    }
+    waiting.add(place, call);
+  }
+
+  /**
+   * Waits for calls under way only if another object has the name. The earlier one has ended then, and answers them
+   * all. In an object that lives, a call may be parked until a later one comes.
+   */
+  private void searched(Future<RefValue> result) {
+    boolean isAnother = false;
+    if (result.succeeded()) {
+      CallTarget next = target(result.result());
+      synchronized (this) {
+        isAnother = used != null && !used.equals(next);
+        used = next;
+        draining = isAnother;
+      }
+    }
+    if (isAnother) {
+      settleIfDrained();
+    } else {
+      settle(result);
+    }
+  }
+
+  private void settleIfDrained() {
+    synchronized (this) {
+      if (!draining || !underWay.isEmpty()) {
+        return;
+      }
+      draining = false;
+    }
+    settle(found);
   }
 
   private void settle(Future<RefValue> result) {
