@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, test } from 'node:test';
 import { connect, errors, HoldfastError, Reference } from '../index.js';
 import { KEY, ScriptedHost, framed } from './scripted-host.mjs';
+import { random } from './seeds.mjs';
 
 const open = [];
 
@@ -117,7 +118,7 @@ test('whatever a host sends, every call ends', async () => {
     if (frame.type === 'ping') return;
     const answer = { type: 'message', address: frame.replyAddress, body: { result: { $set: [[1, { a: 'b' }]] } } };
     const bytes = framed(JSON.stringify(answer));
-    if (Math.random() < 0.2) bytes[Math.floor(Math.random() * bytes.length)] = Math.floor(Math.random() * 256);
+    if (random() < 0.2) bytes[Math.floor(random() * bytes.length)] = Math.floor(random() * 256);
     connection.socket.write(bytes);
   }));
   const get = () => counter(holdfast).with({ timeout: 200 }).get();

@@ -9,6 +9,7 @@ import unittest
 import holdfast
 
 from .host import HOST, KEY
+from .seeds import SEED
 
 CLIENTS = 8
 ITEMS = 300
@@ -56,8 +57,8 @@ class Client:
 
 class GivenTest(unittest.TestCase):
     def test_each_item_is_received_once(self):
-        seed = random.randrange(1 << 32)
-        name, over = "given-%d" % seed, threading.Event()
+        seed = SEED
+        name, over = "given-%d" % random.randrange(1 << 60), threading.Event()
         with holdfast.Manager(HOST, KEY) as manager:
             jobs = manager.named(name).Queue()
             clients = [Client(name, seed + number) for number in range(CLIENTS)]

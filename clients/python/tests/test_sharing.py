@@ -19,6 +19,7 @@ from holdfast import aio
 from holdfast.sync import _take
 
 from .host import HOST, KEY
+from .seeds import SEED
 
 with_safe_locks = unittest.skipIf(sys.version_info < (3, 10), "here a signal can keep 'with' from releasing a lock")
 
@@ -164,12 +165,12 @@ class SharingTest(unittest.TestCase):
     async def cancel_often(self):
         async with aio.Manager(HOST, KEY) as manager:
             jobs, lock = await manager.Queue(), await manager.Lock()
-            got, wanted = [], 400
+            got, wanted, chance = [], 400, random.Random(SEED)
             for number in range(wanted):
                 await jobs.put(number)
                 tasks = [asyncio.ensure_future(jobs.get()) for _ in range(3)]
                 locker = asyncio.ensure_future(lock.acquire())
-                await asyncio.sleep(random.choice((0, 0, 0.0002, 0.0005, 0.001)))
+                await asyncio.sleep(chance.choice((0, 0, 0.0002, 0.0005, 0.001)))
                 for task in tasks + [locker]:
                     task.cancel()
                 for task in tasks:

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { createInterface } from 'node:readline';
 import { connect } from '../../../clients/node/index.js';
+import { random } from '../../../clients/node/test/seeds.mjs';
 
 const CLIENTS = 4;
 const TURNS_OF_A_ROUND = 3;
@@ -27,7 +28,7 @@ const WORK = [
   },
   async ({ queue }) => {
     const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), 10 * Math.random());
+    const timer = setTimeout(() => abort.abort(), 10 * random());
     try {
       got.push(await queue.with({ signal: abort.signal }).get());
     } catch (error) {

@@ -62,6 +62,14 @@ class HouseRulesTest {
   }
 
   @Test
+  void noTestDrawsItsOwnSeed() throws IOException {
+    Pattern unseeded = Pattern.compile("Random\\(\\)(?<!SecureRandom..)(?<!SystemRandom..)|Math\\.random\\("
+        + "|(?i:seed) = .*(nanoTime|currentTimeMillis|random\\.randrange)\\(");
+    assertThat(linesThat(unseeded.asPredicate())).as("take the seed from Seeds, seeds.py or seeds.mjs")
+        .noneMatch(place -> place.matches(".*/tests?/.*"));
+  }
+
+  @Test
   void nothingIsLeftToDo() throws IOException {
     assertThat(linesThat(Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b|@Dis" + "abled\\b").asPredicate())).isEmpty();
   }

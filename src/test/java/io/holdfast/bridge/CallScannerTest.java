@@ -3,6 +3,7 @@ package io.holdfast.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.Arguments;
 import io.holdfast.wire.CallFields;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,7 @@ class CallScannerTest {
 
   @Test
   void readsWhatTheParserReadsInRandomAndMutatedFrames() {
-    long seed = System.nanoTime();
+    long seed = Seeds.of(1);
     Random random = new Random(seed);
     int taken = 0;
     for (int i = 0; i < FRAMES; i++) {
@@ -43,7 +44,7 @@ class CallScannerTest {
 
   @Test
   void readsWhatTheParserReadsWhenBytesAreChanged() {
-    long seed = System.nanoTime();
+    long seed = Seeds.of(1);
     Random random = new Random(seed);
     for (int i = 0; i < FRAMES; i++) {
       byte[] frame = frame(random).getBytes(StandardCharsets.UTF_8);

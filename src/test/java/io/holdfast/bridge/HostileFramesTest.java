@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +30,7 @@ class HostileFramesTest extends BridgeHost {
       TestExtent.of(20_000, 100_000, 100_000));
   /** What may be left of any number of frames: classes loaded and buffers pooled on the way. */
   private static final long LEFT_OVER = 32 << 20;
-  private static final long SEED = Long.getLong("holdfast.hostile.seed", 20_261_121L);
+  private static final long SEED = Long.getLong("holdfast.hostile.seed", Seeds.of(20_261_121L));
 
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
   private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {

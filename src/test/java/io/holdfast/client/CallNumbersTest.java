@@ -3,6 +3,7 @@ package io.holdfast.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ class CallNumbersTest {
   @LongTest
   @Test
   void whatACallerSaysIsRightUnderAnyOrderOfAnswers() {
-    long seed = System.nanoTime();
+    long seed = Seeds.of(1);
     Random random = new Random(seed);
     TreeSet<Long> unanswered = new TreeSet<>();
     int mostOpen = 0;

@@ -3,6 +3,7 @@ package io.holdfast.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -30,7 +31,7 @@ class AtMostOnceContractTest extends ContractHost {
 
   @Test
   void everyCaseHasTheSameOutcomeWhenConnectionsBreakAndRequestsAreRepeated() {
-    long seed = Long.getLong("holdfast.lossy.seed", System.nanoTime());
+    long seed = Long.getLong("holdfast.lossy.seed", Seeds.of(1));
     List<ContractCase> cases = ContractCase.all().stream().filter(each -> !each.needsConnections()).toList();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     List<String> failures;

@@ -11,6 +11,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Future;
@@ -52,7 +53,7 @@ class BankIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  private final Random random = new Random(5);
+  private final Random random = Seeds.random(5);
   private final Vertx vertx = Vertx.vertx();
   private final List<HoldfastProcess> programs = new ArrayList<>();
   private final AtomicInteger sums = new AtomicInteger();
@@ -120,7 +121,7 @@ class BankIT {
     String python = PythonScript.newest().orElseThrow().program().toString();
     String accounts = String.valueOf(ACCOUNTS);
     for (int i = 0; i < IN_EACH_OTHER_LANGUAGE; i++) {
-      String seed = String.valueOf(i);
+      String seed = String.valueOf(Seeds.of(i));
       programs.add(HoldfastProcess.startCommand(Path.of("."), Map.of("PYTHONPATH", "clients/python"),
           List.of(python, "src/test/python/bank.py", address(hosts), KEY, accounts, seed)));
       programs.add(NodeProgram.start(Path.of("."), "src/test/node/bank.mjs", address(hosts), KEY, accounts, seed));
@@ -134,7 +135,7 @@ class BankIT {
   void theSumIsRightInEveryStateThatAReaderSees() throws Exception {
     assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
     HostNetwork.assumePossible();
-    try (ThreeHosts hosts = new ThreeHosts(directory, List.of(), new Random(5), System.out::println,
+    try (ThreeHosts hosts = new ThreeHosts(directory, List.of(), Seeds.random(5), System.out::println,
         Set.of(ThreeHosts.Fault.KILLED, ThreeHosts.Fault.ISOLATED), "")) {
       hosts.start();
       List<Teller> tellers = new ArrayList<>();

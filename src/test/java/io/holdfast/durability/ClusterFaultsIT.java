@@ -7,12 +7,12 @@ import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.durability.ThreeHosts.Fault;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three hosts are one to their clients, whatever happens to them and to the network between them.
  *
- * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn;
+ * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, for another seed;
  * {@code holdfast.crash.faults}, such as {@code FULL,KILLED}, instead of all.
  */
 class ClusterFaultsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 180));
-  private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
+  private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));
   private static final Set<Fault> FAULTS = Stream.of(System.getProperty("holdfast.crash.faults", "").split(","))
       .filter(name -> !name.isEmpty()).map(Fault::valueOf).collect(Collectors.toSet());
   private static final long SECONDS_OF_A_RUN = 180;

@@ -6,13 +6,13 @@ import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Acknowledged means kept: a host is killed at any moment, and nothing that it has said is untrue afterwards.
  *
- * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, instead of one drawn;
+ * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, for another seed;
  * {@code holdfast.crash.serve}, further arguments of {@code serve}, separated by blanks.
  */
 @LongTest
 class CrashIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(12, 60));
-  private static final long SEED = Long.getLong("holdfast.crash.seed", new Random().nextInt(1_000_000));
+  private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));
   private static final List<String> SERVE = Arrays.stream(System.getProperty("holdfast.crash.serve", "").split(" "))
       .filter(argument -> !argument.isBlank()).toList();
   /** What is recorded of one run has to fit into memory; more time is more runs, each with its own seed and data. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.value.Hashing;
 import io.holdfast.value.Ordering;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class HostilePicklesTest {
   private static final int PICKLES = Integer.getInteger("holdfast.hostile.frames", TestExtent.of(5_000, 20_000));
-  private static final long SEED = Long.getLong("holdfast.hostile.seed", 20_261_121L);
+  private static final long SEED = Long.getLong("holdfast.hostile.seed", Seeds.of(20_261_121L));
   /** For one pickle of a few hundred bytes; the first ones are slow, and so is a machine that does other things. */
   private static final long MOST_NANOS = 2_000_000_000L;
   private static final long MOST_ALLOCATED = 64 << 20;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.value.BigIntValue;
 import io.holdfast.value.BytesValue;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Random values, written and read again: of the same kinds, for this reader and for every Python here. */
 class PicklePropertyTest {
-  private static final long SEED = 20_261_122L;
+  private static final long SEED = Seeds.of(20_261_122L);
   private static final Path SCRIPT = Path.of("src", "test", "python", "described.py");
   private static final int[] CHARACTERS = {0, '\n', 'a', '"', 0x7f, 0x80, 0xe5, 0x7ff, 0x800, 0xd7ff, 0xd800, 0xdbff,
       0xdc00, 0xdfff, 0xe000, 0xfffd, 0xffff, 0x10000, 0x1f600, 0x10ffff};

@@ -9,6 +9,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.pickle.Assembly;
 import io.holdfast.python.StockClient.Answer;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 class HostileMessagesTest {
   private static final int MESSAGES = Integer.getInteger("holdfast.hostile.frames", TestExtent.of(5_000, 20_000));
-  private static final long SEED = Long.getLong("holdfast.hostile.seed", 20_261_129L);
+  private static final long SEED = Long.getLong("holdfast.hostile.seed", Seeds.of(20_261_129L));
   private static final int SEGMENT = 100;
   private static final int OF_ONE_STRANGER = 4;
   /** What may be left of any number of messages: classes loaded and buffers pooled on the way. */

@@ -3,6 +3,7 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManagerDifferentialIT {
   private static final String SCRIPT = Path.of("src/test/python/manager_differential.py").toAbsolutePath().toString();
   /** The same every time, so that a red build is somebody's doing; other seeds by hand. */
-  private static final String SEED = System.getProperty("holdfast.differential.seed", "2026");
+  private static final String SEED = System.getProperty("holdfast.differential.seed", "" + Seeds.of(2026));
   private static final String SEQUENCES = System.getProperty("holdfast.differential.sequences",
       String.valueOf(TestExtent.of(40, 280)));
   private static final long DEADLINE_S = 300;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.ParameterModel;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random batches on every built-in type, each failing at a random place: nothing of it is to be seen. */
 class BatchRandomTest {
-  private static final long SEED = Long.getLong("holdfast.batch.seed", 20_261_121L);
+  private static final long SEED = Long.getLong("holdfast.batch.seed", Seeds.of(20_261_121L));
   private static final int RUNS = TestExtent.of(10, 40);
   private static final int STEPS = 25;
   /** More arguments than any operation takes: a call that fails when it runs, not before. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +26,7 @@ class CollectionsRandomTest {
   @Test
   void aSetIsAPlainSetInOrderOfInsertion() {
     for (long seed = 1; seed <= 80; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit kit = ObjectKit.of(SetObject.class)) {
         Set<Integer> model = new LinkedHashSet<>();
         for (int step = 0; step < STEPS; step++) {
@@ -84,7 +85,7 @@ class CollectionsRandomTest {
   @Test
   void anArrayIsAPlainListOfNumbers() {
     for (long seed = 1; seed <= 80; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit kit = ObjectKit.of(ArrayObject.class, "typecode", seed % 2 == 0 ? "h" : "q")) {
         List<Integer> model = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
@@ -137,7 +138,7 @@ class CollectionsRandomTest {
   @Test
   void aNamespaceIsAPlainMap() {
     for (long seed = 1; seed <= 40; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit kit = ObjectKit.of(NamespaceObject.class)) {
         Map<String, Integer> model = new TreeMap<>();
         for (int step = 0; step < STEPS; step++) {

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.TupleValue;
@@ -101,7 +102,7 @@ class CompoundOperationsTest {
   @Test
   void walkingADictThatChangesMeetsEveryEntryThatStaysOnce() {
     for (long seed = 1; seed <= 40; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit kit = ObjectKit.of(DictObject.class)) {
         Set<Value> staying = new LinkedHashSet<>();
         for (int i = 0; i < 100; i++) {

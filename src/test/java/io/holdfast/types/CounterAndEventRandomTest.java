@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class CounterAndEventRandomTest {
   @Test
   void aCounterIsAWholeNumber() {
     for (long seed = 0; seed < 100; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       ObjectKit kit = ObjectKit.of(CounterObject.class);
       long model = 0;
       for (int step = 0; step < 200; step++) {
@@ -58,7 +59,7 @@ class CounterAndEventRandomTest {
   @Test
   void anEventWakesAllThatWaitedAndNobodyElse() {
     for (long seed = 0; seed < 100; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       ObjectKit kit = ObjectKit.of(EventObject.class);
       boolean set = false;
       List<KitCall> waiting = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
@@ -176,7 +177,7 @@ class DictExpiryTest {
   @Test
   void randomLivesAreThoseOfAPlainModel() {
     for (long seed = 1; seed <= 60; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit dict = ObjectKit.of(DictObject.class)) {
         Map<Integer, Integer> model = new LinkedHashMap<>();
         Map<Integer, Long> until = new LinkedHashMap<>();

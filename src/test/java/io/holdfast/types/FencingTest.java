@@ -7,6 +7,7 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.object.SharedObject;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -86,7 +87,7 @@ class FencingTest {
     Run(String type, long seed, boolean guarded) {
       this.type = type;
       this.guarded = guarded;
-      random = new Random(seed);
+      random = Seeds.random(seed);
       lock = ObjectKit.of(typeOf(type));
       for (int i = 0; i < CLIENTS; i++) {
         clients.add(new Client(i));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ class LatchObjectTest {
   @Test
   void randomCountingDoesWhatANumberDoes() {
     for (long seed = 1; seed <= 50; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       long left = random.nextInt(20);
       try (ObjectKit latch = ObjectKit.of(LatchObject.class, "count", left)) {
         List<KitCall> waiting = new ArrayList<>();

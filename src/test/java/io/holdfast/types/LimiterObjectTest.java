@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.object.Replay;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
@@ -117,7 +118,7 @@ class LimiterObjectTest {
   @Test
   void noWindowEverHasMoreThanTheLimit() {
     for (long seed = 1; seed <= 40; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       int limit = 1 + random.nextInt(6);
       int perMs = 1 + random.nextInt(300);
       Deque<long[]> given = new ArrayDeque<>();

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -233,7 +234,7 @@ class LockObjectTest {
 
     RandomRun(long seed) {
       this.seed = seed;
-      random = new Random(seed);
+      random = Seeds.random(seed);
     }
 
     void play() {

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.SharedObject;
 import io.holdfast.value.DictValue;
@@ -84,7 +85,7 @@ class LockRandomTest {
     Run(Class<? extends SharedObject<?>> type, long seed) {
       this.seed = seed;
       reentrant = type != LockObject.class;
-      random = new Random(seed);
+      random = Seeds.random(seed);
       kit = ObjectKit.of(type);
     }
 

@@ -6,6 +6,7 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.value.ListValue;
@@ -110,7 +111,7 @@ class LostClientsRandomTest {
   }
 
   private void run(long seed) {
-    random = new Random(seed);
+    random = Seeds.random(seed);
     kit = ObjectKit.of(QueueObject.class, "maxsize", random.nextInt(2) * 5);
     received.clear();
     items = 0;

@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.TupleValue;
@@ -128,7 +129,7 @@ class NestedCallTest {
   void randomOperationsAtPathsDoWhatTheyDoToAPlainTree() {
     int changed = 0;
     for (long seed = 1; seed <= 60; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit list = ObjectKit.of(ListObject.class)) {
         List<Object> model = new ArrayList<>();
         for (int step = 0; step < 120; step++) {

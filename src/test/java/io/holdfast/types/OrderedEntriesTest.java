@@ -2,6 +2,7 @@ package io.holdfast.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class OrderedEntriesTest {
   @Test
   void isAMapInOrderOfInsertionWhateverIsDoneToIt() {
     for (int seed = 0; seed < 20; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       entries.clear();
       model.clear();
       int keys = 1 << random.nextInt(11);
@@ -94,7 +95,7 @@ class OrderedEntriesTest {
   @Test
   void changesAreTakenBackFromTheLastToTheFirst() {
     for (int seed = 0; seed < 60; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       UndoLog log = new UndoLog();
       OrderedEntries some = seed % 2 == 0 ? new OrderedEntries(log) : OrderedEntries.ofKeys(log);
       int count = 1 << random.nextInt(8);

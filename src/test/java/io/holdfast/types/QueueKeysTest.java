@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -209,7 +210,7 @@ class QueueKeysTest {
   @Test
   void randomCallsNeverLeaveTwoItemsWithOneKey() {
     for (long seed = 1; seed <= 60; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       try (ObjectKit queue = ObjectKit.of(QueueObject.class, "max_deliveries", 2, "max_dead_letters", 2, "kind",
           List.of("fifo", "lifo", "priority").get(random.nextInt(3)))) {
         Set<String> there = new HashSet<>();

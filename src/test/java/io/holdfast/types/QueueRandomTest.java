@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -42,7 +43,7 @@ class QueueRandomTest {
     int refused = 0;
     int let = 0;
     for (long seed = 1; seed <= TestExtent.of(30, 150); seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       ObjectKit kit = ObjectKit.of(QueueObject.class, "kind", "priority");
       int delivered = 0;
       for (int step = 0; step < 60; step++) {
@@ -128,7 +129,7 @@ class QueueRandomTest {
 
     Run(String kind, long seed) {
       this.kind = kind;
-      random = new Random(seed);
+      random = Seeds.random(seed);
       maxsize = random.nextInt(5);
       maxDeliveries = random.nextInt(4);
       kit = ObjectKit.of(QueueObject.class, "kind", kind, "maxsize", maxsize, "max_deliveries", maxDeliveries,

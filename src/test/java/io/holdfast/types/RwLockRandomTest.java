@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class RwLockRandomTest {
 
     Run(long seed) {
       this.seed = seed;
-      random = new Random(seed);
+      random = Seeds.random(seed);
     }
 
     void play() {

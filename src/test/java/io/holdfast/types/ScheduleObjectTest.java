@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.Call;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -185,7 +186,7 @@ class ScheduleObjectTest {
   @Test
   void aNightlyJobOfManyProgramsRunsOnceEachNightThoughTheHostIsKilledAtThatSecond() {
     for (long seed = 1; seed <= 100; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       kit = ObjectKit.of(ScheduleObject.class);
       Target target = new Target();
       int nights = 5;

@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -181,7 +182,7 @@ class SemaphoreObjectTest {
 
     RandomRun(long seed) {
       this.seed = seed;
-      random = new Random(seed);
+      random = Seeds.random(seed);
     }
 
     private int free() {

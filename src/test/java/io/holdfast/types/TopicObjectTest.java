@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.Gap;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -218,7 +219,7 @@ class TopicObjectTest {
   @Test
   void randomPublishingKeepsWhatAPlainListKeeps() {
     for (long seed = 1; seed <= 100; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       int history = 1 + random.nextInt(10);
       int bytes = 50 + random.nextInt(200);
       ObjectKit topic = ObjectKit.of(TopicObject.class, "history", history, "history_bytes", bytes);
