@@ -8,6 +8,7 @@ import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.durability.ThreeHosts.Fault;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +23,13 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three hosts are one to their clients, whatever happens to them and to the network between them.
+ * Three hosts are one to their clients, whatever happens to them and to the network between them. A run
+ * lasts until each kind of fault has happened.
  *
- * <p>System properties: {@code holdfast.crash.seconds}, how long; {@code holdfast.crash.seed}, for another seed;
+ * <p>System properties: {@code holdfast.crash.seconds}, the least time; {@code holdfast.crash.seed}, for another seed;
  * {@code holdfast.crash.faults}, such as {@code FULL,KILLED}, instead of all.
  */
+@StartsCluster
 class ClusterFaultsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 180));
   private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));
@@ -34,11 +37,10 @@ class ClusterFaultsIT {
       .filter(name -> !name.isEmpty()).map(Fault::valueOf).collect(Collectors.toSet());
   private static final long SECONDS_OF_A_RUN = 180;
   private static final long SHORT_LEASE_MS = 1_500;
-  private static final Kind THREE_HOSTS = (vertx, directory, arguments, random, log) ->
-      new ThreeHosts(directory, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
+  private ThreeHosts hosts; // of the latest run
 
   @BeforeAll
   static void requireNamespaces() {
@@ -48,7 +50,10 @@ class ClusterFaultsIT {
   @LongTest
   @Test
   void clientsOfThreeHostsSeeOneThatNeverForgets() throws Exception {
-    int faults = 0;
+    Kind threeHosts = (vertx, data, arguments, random, log) -> {
+      hosts = new ThreeHosts(data, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS);
+      return hosts;
+    };
     for (int i = 0; i * SECONDS_OF_A_RUN < SECONDS; i++) {
       long seconds = Math.min(SECONDS_OF_A_RUN, SECONDS - i * SECONDS_OF_A_RUN);
       Path data = Files.createDirectory(directory.resolve("run-" + i));
@@ -60,12 +65,11 @@ class ClusterFaultsIT {
             """).toString()));
       }
       boolean keeps = seed % 4 < 2; // else faults outlast leases, so that hosts end sessions and free their locks
-      Plan plan = new Plan(seed, data, serve, seconds * 1_000, Integer.MAX_VALUE, THREE_HOSTS,
+      Plan plan = new Plan(seed, data, serve, seconds * 1_000, Integer.MAX_VALUE, threeHosts,
           keeps ? CrashRun.LONG_LEASE_MS : SHORT_LEASE_MS, keeps);
       Report report = CrashRun.run(plan);
       CrashIT.assertNothingIsWrong(plan, report);
-      faults += report.kills();
+      assertThat(hosts.metFaults()).as("the faults of seed %d", seed).isNotEmpty().containsAll(hosts.possibleFaults());
     }
-    assertThat(faults).as("faults in %d s", SECONDS).isGreaterThanOrEqualTo((int) SECONDS / 60);
   }
 }

@@ -167,7 +167,7 @@ final class CrashRun {
   private void killAgainAndAgain() throws Exception {
     long end = ms() + plan.millis;
     progress.after(CALLS_BEFORE_KILLS).get(DEADLINE_S, TimeUnit.SECONDS);
-    while (ms() < end && kills < plan.mostKills) {
+    while ((ms() < end || host.owesFaults()) && kills < plan.mostKills) {
       try {
         nextKill().get(DEADLINE_S, TimeUnit.SECONDS);
       } catch (TimeoutException e) {

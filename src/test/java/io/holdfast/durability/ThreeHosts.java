@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,8 @@ final class ThreeHosts implements Victim {
   private static final long DEADLINE_S = 120;
   private static final int CLUSTER = 7880;
   private static final int LONGEST_FAULT_MS = 4_000;
+  /** A fault that is owed outlasts an election, or it would show nothing. */
+  private static final long LEAST_OWED_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
   private static final int LOST_PERCENT = 30;
   private static final int LEAST_FROZEN_MS = 1_500;
   private static final int VOTE_MS = 500;
@@ -100,9 +103,12 @@ final class ThreeHosts implements Victim {
   private volatile List<InetSocketAddress> running = List.of();
   private volatile CompletableFuture<Void> up = new CompletableFuture<>();
   private final List<Fault> possible = new ArrayList<>(List.of(Fault.values()));
+  private final List<Fault> owed = new ArrayList<>(); // these come first, and the owner meets them
+  private final Set<Fault> met = EnumSet.noneOf(Fault.class);
   private Onlookers onlookers; // null if there are none
   private long disturbedNs = System.nanoTime() - CALM_NS; // the latest fault of the network, or pause
   private Fault lasting; // null if there is none
+  private long earliestEndNs; // of that fault
 
   /**
    * @param arguments of {@code serve}, but for the addresses
@@ -169,8 +175,9 @@ final class ThreeHosts implements Victim {
     new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS).get(DEADLINE_S, TimeUnit.SECONDS);
   }
 
-  private void heal() throws IOException {
+  private void heal() throws Exception {
     if (lasting != null) {
+      pause(Math.max(0, TimeUnit.NANOSECONDS.toMillis(earliestEndNs - System.nanoTime())));
       log.accept("the fault ends");
       disturbedNs = LEAVE_THE_NETWORK_ALONE.contains(lasting) ? disturbedNs : System.nanoTime();
       lasting = null;
@@ -258,7 +265,8 @@ final class ThreeHosts implements Victim {
 
   @Override
   public void kill() throws Exception {
-    Fault fault = possible.get(random.nextInt(possible.size()));
+    boolean isOwed = owesFaults();
+    Fault fault = isOwed ? owed.remove(0) : possible.get(random.nextInt(possible.size()));
     boolean isWatched = onlookers != null && switch (fault) {
       case FULL, CUT_OFF -> true;
       case KILLED, STOPPED -> random.nextBoolean();
@@ -270,7 +278,7 @@ final class ThreeHosts implements Victim {
     List<Integer> hosts = new ArrayList<>(IntStream.range(0, HOSTS).boxed().toList());
     Collections.shuffle(hosts, random);
     int owner = owner();
-    if (random.nextInt(3) > 0 || !faults.isEmpty()) {
+    if (random.nextInt(3) > 0 || !faults.isEmpty() || isOwed) {
       hosts.remove((Integer) owner);
       hosts.add(0, owner);
     }
@@ -288,8 +296,10 @@ final class ThreeHosts implements Victim {
     for (int host : struck) {
       strike(host, fault);
     }
+    earliestEndNs = System.nanoTime() + (isOwed ? LEAST_OWED_NS : 0);
     announce();
     goOn(fault, struck, owner);
+    met.add(fault);
     if (isWatched) {
       onlookers.requireService(hosts.get(1), employee, "during " + what);
     }
@@ -304,6 +314,21 @@ final class ThreeHosts implements Victim {
       announce();
       onlookers.requireService(WITHOUT_VOTE, Optional.empty(), "with the copy of " + what);
     }
+  }
+
+  @Override
+  public boolean owesFaults() {
+    return !owed.isEmpty();
+  }
+
+  /** The kinds of faults that were asked for, and that this machine can bring about. */
+  List<Fault> possibleFaults() {
+    return List.copyOf(possible);
+  }
+
+  /** The kinds of faults that have happened. */
+  Set<Fault> metFaults() {
+    return Set.copyOf(met);
   }
 
   /** The later steps of a fault. */
@@ -393,7 +418,7 @@ final class ThreeHosts implements Victim {
   // ---------------------------------------------------------------- clients
 
   /**
-   * Adds clients of other kinds, and looks whether the cluster serves during a fault.
+   * Adds clients of other kinds, and looks whether the cluster serves during a fault. Each kind of fault happens.
    *
    * @param kinds the faults that any host may meet; empty for all
    */
@@ -401,6 +426,8 @@ final class ThreeHosts implements Victim {
     if (!kinds.isEmpty()) {
       possible.retainAll(kinds);
     }
+    owed.addAll(possible);
+    Collections.shuffle(owed, random);
     onlookers = new Onlookers(vertx, network, directory, log);
     return this;
   }

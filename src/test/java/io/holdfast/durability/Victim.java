@@ -14,6 +14,11 @@ interface Victim extends AutoCloseable {
   /** Is gone when this returns. */
   void kill() throws Exception;
 
+  /** Whether the run must go on after its time, because a kind of fault has not happened yet. */
+  default boolean owesFaults() {
+    return false;
+  }
+
   /** Waits until it is there. @return where its bridge listens, or one of its bridges */
   InetSocketAddress awaitUp();
 
