@@ -33,6 +33,10 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
     <!-- many unit tests wait for disks and timers: four at a time keep two processors busy -->
     <test.forks>4</test.forks>
+    <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
+    <it.forks>3</it.forks>
+    <!-- two runs beside each other keep their files apart by this ending -->
+    <test.lane/>
   </properties>
 
   <dependencyManagement>
@@ -334,6 +338,8 @@
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${test.forks}</forkCount>
+          <tempDir>surefire${test.lane}</tempDir>
+          <reportsDirectory>${project.build.directory}/surefire-reports${test.lane}</reportsDirectory>
           <!-- the same order everywhere, with short classes last -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -349,8 +355,12 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
-          <!-- many tests wait for disks, processes and timers: three at a time keep two processors busy -->
-          <forkCount>3</forkCount>
+          <forkCount>${it.forks}</forkCount>
+          <tempDir>failsafe${test.lane}</tempDir>
+          <reportsDirectory>${project.build.directory}/failsafe-reports${test.lane}</reportsDirectory>
+          <summaryFile>${project.build.directory}/failsafe-reports${test.lane}/failsafe-summary.xml</summaryFile>
+          <!-- the jar, also when an earlier run of Maven has made it -->
+          <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
           <!-- the same order everywhere, with short classes last: no processor idles beside a long one -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>

@@ -70,6 +70,20 @@ class HouseRulesTest {
   }
 
   @Test
+  void testsThatStartAClusterSaySo() throws IOException {
+    Pattern starts = Pattern.compile("new (LocalCluster|ClusterOfHosts|ThreeHosts)\\(|\\.buildClustered\\("
+        + "|await\\(Cluster\\.join\\(");
+    List<Path> silent = new ArrayList<>();
+    for (Path file : sources()) {
+      String text = file.toString().matches(".*(Test|IT)\\.java") ? Files.readString(file) : "";
+      if (starts.matcher(text).find() && !text.contains("@StartsCluster")) {
+        silent.add(file);
+      }
+    }
+    assertThat(silent).as("tests that need @StartsCluster, on the class or on the method").isEmpty();
+  }
+
+  @Test
   void nothingIsLeftToDo() throws IOException {
     assertThat(linesThat(Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b|@Dis" + "abled\\b").asPredicate())).isEmpty();
   }

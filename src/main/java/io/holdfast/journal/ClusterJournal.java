@@ -78,7 +78,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private final ExecutorService forgetter; // forgets the objects of a former owner
   private final ExecutorService snapshotter;
   private final DiskRoom room;
-  private final VoteGuard guard = new VoteGuard(RatisSettings.LEAST_ELECTION_MS, System::nanoTime, this::lastOnDisk);
+  private final VoteGuard guard = new VoteGuard(RatisSettings.leastElectionMs(), System::nanoTime, this::lastOnDisk);
   private volatile long stored; // the last entry of an owner that this host has seen to be stored
   private volatile JournalFile file;
   private volatile Snapshots snapshots; // of the present owner

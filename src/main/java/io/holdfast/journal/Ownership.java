@@ -33,6 +33,7 @@ final class Ownership implements Journal, RecordQueue.Submission {
   private final RaftServer.Division division;
   private final Terms terms;
   private final ClientId client = ClientId.randomId();
+  private final long leaseNs = (long) (RatisSettings.leastElectionMs() * 1_000_000L * TRUSTED);
   private final long term;
   private final RecordQueue queue;
   private RecordQueue.Batch submitted; // these three belong to the thread that submits the one entry
@@ -87,7 +88,7 @@ final class Ownership implements Journal, RecordQueue.Submission {
     if (!written.getClientId().equals(client.toByteString())) {
       return null;
     }
-    trustedUntilNs = submittedNs + (long) (RatisSettings.LEAST_ELECTION_MS * 1_000_000L * TRUSTED);
+    trustedUntilNs = submittedNs + leaseNs;
     return submitted;
   }
 

@@ -25,8 +25,12 @@ final class RatisSettings {
   static final int LEAST_ELECTION_MS = 500;
   static final int MOST_ELECTION_MS = 700;
 
+  /** A system property, and no setting: the lease of a leader is only safe if all voters have the same timeout. */
+  private static final String ELECTION_OF_TESTS = "holdfast.test.electionTimeoutMs";
+  /** With a longer timeout, voters would report during an election that they are cut off. */
+  private static final int MOST_ELECTION_OF_TESTS_MS = 3_000;
+
   private static final SizeInBytes ENTRY = SizeInBytes.valueOf(SegmentFile.MOST_ENTRY_BYTES);
-  private static final TimeDuration LEAST_ELECTION = TimeDuration.valueOf(LEAST_ELECTION_MS, TimeUnit.MILLISECONDS);
   /** A member must neither close its log nor step down only because its process was paused. */
   private static final TimeDuration NEVER = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
 
@@ -37,6 +41,16 @@ final class RatisSettings {
   private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
 
   private RatisSettings() {
+  }
+
+  /** The shortest election timeout: {@link #LEAST_ELECTION_MS}, unless a test has set a longer one. */
+  static int leastElectionMs() {
+    int ms = Integer.getInteger(ELECTION_OF_TESTS, LEAST_ELECTION_MS);
+    if (ms < LEAST_ELECTION_MS || ms > MOST_ELECTION_OF_TESTS_MS) {
+      throw new IllegalArgumentException(ELECTION_OF_TESTS + " is " + ms + "; use " + LEAST_ELECTION_MS + " to "
+          + MOST_ELECTION_OF_TESTS_MS);
+    }
+    return ms;
   }
 
   /** For a member that is alone. */
@@ -62,16 +76,19 @@ final class RatisSettings {
     RaftProperties settings = voter(directory);
     return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setProperties(settings)
         .setParameters(transport.parameters()).setStateMachineRegistry(group -> {
-          RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, LEAST_ELECTION);
+          RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings,
+              RaftServerConfigKeys.Rpc.timeoutMin(settings));
           return logs.apply(group);
         }).build();
   }
 
-  private static RaftProperties voter(Path directory) {
+  static RaftProperties voter(Path directory) {
     RaftProperties settings = common(directory);
     settings.set(RaftConfigKeys.Rpc.TYPE_KEY, VoterTransport.OfVoters.class.getName());
-    RaftServerConfigKeys.Rpc.setTimeoutMin(settings, LEAST_ELECTION);
-    RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.valueOf(MOST_ELECTION_MS, TimeUnit.MILLISECONDS));
+    int leastMs = leastElectionMs();
+    int mostMs = leastMs * MOST_ELECTION_MS / LEAST_ELECTION_MS;
+    RaftServerConfigKeys.Rpc.setTimeoutMin(settings, TimeDuration.valueOf(leastMs, TimeUnit.MILLISECONDS));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.valueOf(mostMs, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.setStagingTimeout(settings, LONGEST_ARRIVAL);
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false); // else each entry takes a thread more
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, TimeDuration.ZERO);

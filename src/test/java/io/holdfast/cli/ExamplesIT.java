@@ -7,6 +7,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ class ExamplesIT {
     assertShown("java-own-verticle/README.md", "ThermostatExample.java", "warm at 21.5");
   }
 
+  @StartsCluster
   @Test
   void aProgramInAClusterSharesItsOwnObject() throws Exception {
     Files.writeString(directory.resolve("secret"), "a-secret-that-only-hosts-have\n");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -109,6 +110,7 @@ class ReadmeIT {
     assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(4);
   }
 
+  @StartsCluster
   @Test
   void threeHostsSurviveTheLossOfOne() throws Exception {
     Matcher section = CLUSTER.matcher(Files.readString(Path.of("docs/cluster.md")));

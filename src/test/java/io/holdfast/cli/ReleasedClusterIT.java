@@ -18,6 +18,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
+@StartsCluster
 class ReleasedClusterIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final String LOOPBACK = "127.0.0.1";

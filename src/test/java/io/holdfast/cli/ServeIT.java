@@ -13,6 +13,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -444,6 +445,7 @@ class ServeIT {
   }
 
   @LongTest
+  @StartsCluster
   @Test
   void hostsFindEachOtherAsAHazelcastConfigurationSays() throws Exception {
     List<String> addresses = List.of(freeAddress(), freeAddress());
@@ -467,6 +469,7 @@ class ServeIT {
   }
 
   @LongTest
+  @StartsCluster
   @Test
   void twoServedHostsShareTheirObjects() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");

@@ -9,6 +9,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A program that is a node of a cluster and calls the objects of another node. */
 @LongTest
+@StartsCluster
 class ClusterClientTest {
   private static LocalCluster cluster;
   private static Host owner;

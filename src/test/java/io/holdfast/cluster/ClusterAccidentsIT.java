@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedDict;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class ClusterAccidentsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
   private static final long PAUSE_MS = 1_500;

@@ -6,6 +6,7 @@ import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.Terminal;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code holdfast cluster} with real hosts. */
 @LongTest
 @ExtendWith(HostLogs.class)
+@StartsCluster(electionTimeoutMs = 1_500) // the leader changes by commands, and not by load
 class ClusterCommandIT {
   private static final long DEADLINE_S = 60;
 

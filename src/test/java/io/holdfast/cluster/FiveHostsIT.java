@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongTest
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class FiveHostsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 1);
 

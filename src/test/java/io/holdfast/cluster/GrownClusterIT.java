@@ -7,6 +7,7 @@ import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class GrownClusterIT {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
   private static final int DECLARED = 100;

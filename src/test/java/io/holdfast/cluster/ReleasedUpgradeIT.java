@@ -10,6 +10,7 @@ import io.holdfast.journal.Protocol;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.net.URL;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @LongTest
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class ReleasedUpgradeIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
 

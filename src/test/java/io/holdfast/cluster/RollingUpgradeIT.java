@@ -7,6 +7,7 @@ import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongTest
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class RollingUpgradeIT {
   @TempDir
   private Path directory;

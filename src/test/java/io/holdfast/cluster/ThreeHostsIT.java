@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedBarrier;
 import io.holdfast.types.SharedCounter;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class ThreeHostsIT {
   /** An election takes 1 to 2 s. This allows for machines that are busy with other tests. */
   private static final long LONGEST_CHANGE_MS = 15_000;

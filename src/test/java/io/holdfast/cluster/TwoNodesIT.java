@@ -20,6 +20,7 @@ import io.holdfast.host.Session;
 import io.holdfast.host.TestCall;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two JVMs. The one that is killed has no vote, but an object in its memory, and sessions. */
 @LongTest
+@StartsCluster
 class TwoNodesIT {
   private static final String QUEUE = "of-the-other";
   private static final byte[] KEY = {1, 2, 3};

@@ -10,6 +10,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Every case of {@code clients/contract}, through a host of a cluster that does not own the objects. */
 @LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@StartsCluster
 class ClusterContractTest {
   private static final byte[] KEY = {1, 2, 3};
 

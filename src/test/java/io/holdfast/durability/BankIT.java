@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Future;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code holdfast.crash.seconds}. Nobody ever sees another sum.
  */
 @LongTest
+@StartsCluster
 class BankIT {
   private static final int ACCOUNTS = 100;
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(10, 60));

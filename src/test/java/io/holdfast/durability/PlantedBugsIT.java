@@ -7,6 +7,7 @@ import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.durability.ThreeHosts.Fault;
+import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @EnabledIfSystemProperty(named = "holdfast.crash.planted", matches = "true",
     disabledReason = "takes minutes; -Dholdfast.crash.planted=true includes it")
+@StartsCluster
 class PlantedBugsIT {
   private static final int MOST_RUNS = 8;
   private static final long RUN_MS = 15_000;

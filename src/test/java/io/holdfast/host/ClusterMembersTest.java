@@ -10,6 +10,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hosts that find each other, but do not belong together. */
 @LongTest
+@StartsCluster
 class ClusterMembersTest {
   private static final List<Vertx> STARTED = new ArrayList<>();
   private static String seed;

@@ -19,6 +19,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Two hosts, a node that only calls, and a Vert.x instance without Holdfast, in one cluster. */
+@StartsCluster
 class ClusterTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final Session.Attachment ATTACHED = Future::succeededFuture;

@@ -4,6 +4,7 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** An owner that loses its majority while its journal has entries under way. */
 @LongTest
+@StartsCluster
 class DeposedOwnerTest {
   @Test
   void objectsThatWereAskedForAtAnyHostAreMadeWhenTheSameHostIsElectedAgain() {

@@ -10,6 +10,7 @@ import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Hosts without a log, as {@code serve --cluster FILE} starts them. */
+@StartsCluster
 class FormerHostsTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KEY = "the key";

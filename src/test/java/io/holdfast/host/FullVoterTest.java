@@ -4,6 +4,7 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A voter without room on its disk does not claim to be a copy. */
 @LongTest
+@StartsCluster
 class FullVoterTest {
   @Test
   void itIsNotReadyUntilItHasRoomAgain() {

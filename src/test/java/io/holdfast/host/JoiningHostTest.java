@@ -4,6 +4,7 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A host hears what the other members are before it serves, or begins a cluster of its own. */
 @LongTest
+@StartsCluster
 class JoiningHostTest {
   /** More than a member without Holdfast is waited for. */
   private static final long SLOW_S = 7;

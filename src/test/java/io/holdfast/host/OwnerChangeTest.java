@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three voters, whose objects move from one to another, and a node without a vote. */
 @LongTest
+@StartsCluster
 class OwnerChangeTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final List<Host> VOTERS = new ArrayList<>();

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /** Several voters in one JVM, without hosts around them. */
 @LongTest
+@StartsCluster
 class ClusterJournalTest {
   private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 10;

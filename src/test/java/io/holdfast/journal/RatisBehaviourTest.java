@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the journal of a cluster expects of Ratis. None of it is promised, so another version may behave otherwise. */
+@StartsCluster
 class RatisBehaviourTest {
   private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 5;

@@ -61,6 +61,10 @@ public final class HostJvm {
     if (!Boolean.getBoolean(AS_SERVED)) {
       options.addAll(List.of(SHORT_LIVED.split(" ")));
     }
+    String electionTimeoutMs = System.getProperty(ClusterTurn.ELECTION_TIMEOUT);
+    if (electionTimeoutMs != null) {
+      options.add("-D" + ClusterTurn.ELECTION_TIMEOUT + "=" + electionTimeoutMs);
+    }
     if (!JAR.isEmpty() && !TestExtent.isQuick() && hasArchive()) { // it pays after a dozen starts
       options.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     }

@@ -8,6 +8,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.StockClient.Answer;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Stock Python clients of a host that the rest of its cluster took for lost. */
 @LongTest
+@StartsCluster
 class CutOffClientTest {
   @Test
   void aClientWhoseSessionTheClusterHasEndedIsDisconnectedAndCanConnectAgain() throws Exception {
