@@ -107,7 +107,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.2.0
+          image: holdfast:0.3.0
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json

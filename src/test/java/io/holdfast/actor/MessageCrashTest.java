@@ -11,6 +11,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.StoredRecord;
 import io.holdfast.journal.TurnRecord;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
@@ -235,7 +236,7 @@ class MessageCrashTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void eachMessageIsTakenOrRefusedOnceAndInOrder(int seed) {
-    Random random = new Random(seed);
+    Random random = Seeds.random(seed);
     classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(random)).read());
     start();
     for (int step = 0; step < 300; step++) {

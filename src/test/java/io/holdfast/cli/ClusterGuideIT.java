@@ -8,6 +8,7 @@ import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts of a cluster, started by the commands of docs/cluster.md, as an operator and Kubernetes see them. */
 @LongTest
+@StartsCluster
 class ClusterGuideIT {
   private static final Pattern SECTION = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");
   /** The guide's ports are 78, a digit for the listener, and one for the host. */

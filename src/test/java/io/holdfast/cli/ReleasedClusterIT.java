@@ -18,6 +18,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
@@ -41,8 +42,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
+@StartsCluster
 class ReleasedClusterIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final String LOOPBACK = "127.0.0.1";
@@ -60,11 +64,12 @@ class ReleasedClusterIT {
   }
 
   @LongTest
-  @Test
-  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"970a4f76", "6277ddce"})
+  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
-    unpack("970a4f76/cluster.tar.gz", directory);
+    unpack(version + "/cluster.tar.gz", directory);
     String seed = ClusterOfHosts.freeAddress();
     ClusterOptions options = new ClusterOptions(LOOPBACK, 0, content("secret")).addSeed(seed);
     List<Vertx> members = List.of(join(new ClusterOptions(LOOPBACK, port(seed), content("secret"))), join(options),
@@ -85,7 +90,7 @@ class ReleasedClusterIT {
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
 
-    URL programs = RELEASED.resolve("970a4f76/programs.jar").toUri().toURL();
+    URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
     try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
       Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
       run.setAccessible(true);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The one command of {@code examples/java-actors} prints what its README shows. */
 @LongTest
+@StartsCluster
 class ShopExampleIT {
   @TempDir
   private Path directory;

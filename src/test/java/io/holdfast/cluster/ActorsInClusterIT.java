@@ -9,6 +9,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shop of {@code examples/java-actors} on three hosts, under load. */
 @LongTest
 @ExtendWith(HostLogs.class)
+@StartsCluster
 class ActorsInClusterIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
 

@@ -6,6 +6,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedQueue;
@@ -70,7 +71,7 @@ final class Shoppers {
     this.vertx = vertx;
     this.objects = objects;
     for (int seed = 0; seed < AT_ONCE; seed++) {
-      Random random = new Random(seed);
+      Random random = Seeds.random(seed);
       ended.add(Future.future(end -> shop(random, end)));
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a host keeps, answers and reports when it becomes the leader or a follower. */
 @LongTest
+@StartsCluster
 class LeaderChangeTest {
   @Test
   void theObjectsOfALeaderThatStepsDownWhileClientsWriteAreCollected() throws Exception {
