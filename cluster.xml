@@ -1,10 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  A Hazelcast configuration, for networks where the hosts of a cluster cannot find each other by a list of addresses. Change <join>
-  below; Hazelcast's manual describes the ways, such as multicast and those of cloud providers.
+  A Hazelcast configuration. As it is, nodes on this machine find each other. For other networks change <join> and <interfaces> below;
+  Hazelcast's manual describes the ways, such as multicast and those of cloud providers.
 
-  Give this file to "holdfast serve" with its option cluster-config, or to a Java program with ClusterOptions.setFile. The address and
-  port at which a host listens come from there, not from this file. Without such a file, hosts use the same properties.
+  Vert.x's launcher finds this file on the class path. Or give it to "holdfast serve" with its option cluster-config, or to a Java program
+  with ClusterOptions.setFile: then the address and port at which a host listens come from there, not from this file. Without such a file,
+  hosts use the same properties.
 -->
 <hazelcast xmlns="http://www.hazelcast.com/schema/config"
            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -17,6 +18,7 @@
     <property name="hazelcast.logging.type">slf4j</property>
     <property name="hazelcast.phone.home.enabled">false</property>
     <property name="hazelcast.shutdownhook.enabled">false</property>
+    <property name="hazelcast.socket.bind.any">false</property>
     <!-- Holdfast has metrics of its own. -->
     <property name="hazelcast.metrics.enabled">false</property>
     <!-- Leave within 5 s, also when other nodes leave or die at the same moment. -->
@@ -39,12 +41,19 @@
   </properties>
 
   <network>
+    <port auto-increment="true" port-count="100">5701</port>
     <join>
       <multicast enabled="false"/>
       <tcp-ip enabled="true" connection-timeout-seconds="2">
         <member>127.0.0.1:7880</member>
+        <member>127.0.0.1:5701</member>
+        <member>127.0.0.1:5702</member>
+        <member>127.0.0.1:5703</member>
       </tcp-ip>
     </join>
+    <interfaces enabled="true">
+      <interface>127.0.0.1</interface>
+    </interfaces>
   </network>
 
   <multimap name="__vertx.subs">

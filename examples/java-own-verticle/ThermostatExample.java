@@ -1,6 +1,5 @@
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -68,8 +67,7 @@ public class ThermostatExample {
 
   public static void main(String[] args) {
     Vertx vertx = Vertx.vertx();
-    Host.start(vertx, new HostOptions())
-        .compose(host -> host.deploy("hall", ThermostatObject.class, () -> new ThermostatObject(21)))
+    vertx.deployVerticle(SharedVerticle.of("hall", ThermostatObject.class, () -> new ThermostatObject(21)))
         .compose(deployed -> SharedObjects.connect(vertx))
         .compose(objects -> {
           SharedThermostat hall = objects.existing(SharedThermostat.class, "hall");

@@ -84,7 +84,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private final ClusterNodes nodes;
   private final Optional<ClusterControl> control;
   private final ClusterJournal group; // null if this node is no voter
-  private final boolean isFormer; // see FormerHosts
+  private final HostOptions options;
   private final ObjectPlaces places;
   private final Leadership leadership;
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
@@ -114,7 +114,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     this.nodeId = nodeId;
     this.members = members;
     this.group = group;
-    isFormer = group == null && !options.isCallsOnly() && members.shows(nodeId, FormerHosts.CHECK);
+    this.options = options;
     clock = new ContextClock(context);
     leadership = new Leadership(nodeId, this::rescue);
     places = new ObjectPlaces(nodeId, node -> members.nodes().contains(node));
@@ -122,6 +122,9 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     nodes = new ClusterNodes(nodeId, link, members, options, group, new ClusterNodes.Listener() {
       @Override
       public void met(String node, String itsOwner) {
+        if (group == null && leadership.isElected()) {
+          ownIfOldest(); // a voter must not hear that this node leads
+        }
         if (leadership.isElected() && !nodeId.equals(itsOwner)) {
           introduce(node);
         }
@@ -232,17 +235,19 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   @Override
   public boolean spreadsObjects() {
-    return isFormer;
+    return group == null && FormerHosts.includes(nodeId, options, members, nodes);
   }
 
   /** What the journal does in other clusters. */
   private void ownIfOldest() {
-    boolean isOldest = FormerHosts.isOldest(nodeId, members, nodes.otherHosts());
+    boolean isOldest = spreadsObjects() && FormerHosts.shouldLead(nodeId, leadership.isElected(), members, nodes);
     if (isOldest && !leadership.isElected() && !closed && nodes.haveMet()) {
       sessions.expectAll();
       actors.own(List.of());
       changed(true);
-    } else if (!isOldest && leadership.isElected()) { // two halves have met
+    } else if (!isOldest && leadership.isElected()) { // two halves have met, or a host with a log has come
+      log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are lost");
+      ownerTerm = -1; // the terms of a log begin anew
       changed(false);
       actors.disown(new Unavailable("another host runs the actors of the cluster now; repeat the call"));
       sessions.disown();
@@ -251,11 +256,11 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   /** First the other nodes say what they have, so that no name is given twice and no living session ends. */
   private void takeOver(Term term) {
-    OptionalLong ofLog = isFormer ? OptionalLong.of(0) : group.ownTerm();
+    OptionalLong ofLog = group == null ? OptionalLong.of(0) : group.ownTerm();
     if (term.isOver() || ofLog.isEmpty()) { // else the others would follow this node instead of the next leader
       return;
     }
-    if (!isFormer) {
+    if (group != null) {
       nodes.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
     }
     beganMs = clock.nowMs();
@@ -305,7 +310,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   private Future<Void> introduce(String node) {
-    String cluster = isFormer ? FormerHosts.NO_LOG : group.cluster();
+    String cluster = group == null ? FormerHosts.NO_LOG : group.cluster();
     return link.ask(node, OWNER, Value.of(ownerTerm), Value.of(cluster)).<Void>map(names -> {
       for (Value name : ((ListValue) names).items()) {
         if (!places.claim(text(name), node, objects::has).equals(node)) {
@@ -332,7 +337,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     if (foreign.isPresent()) {
       return Future.failedFuture(new Denied(foreign.get()));
     }
-    ownerTerm = term;
+    ownerTerm = hasLog ? term : -1;
     sessions.introduce(from, !hasLog); // before any call
     leadership.follow(from);
     sendTo(from);
@@ -379,7 +384,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   }
 
   private void check() {
-    if (isFormer) {
+    if (group == null) {
       ownIfOldest();
     }
     long nowMs = clock.nowMs();
@@ -419,6 +424,19 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
         && (group == null || !group.isVoter() || group.isCurrent())) {
       ready.tryComplete(); // the host may be stopping
     }
+  }
+
+  /** What this node waits for before it is ready, and what to do. */
+  String awaited() {
+    if (!nodes.haveMet()) {
+      return "It waits for the other members of the cluster to say whether they run Holdfast.";
+    } else if (group != null || nodes.hasMetVoter()) {
+      return reachableOwner().isPresent() ? "It waits until it has all objects."
+          : control.orElseThrow().status().summary();
+    }
+    return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
+        ? "Call Host.start on any node, before SharedObjects.connect there."
+        : "Start one with 'holdfast serve --cluster', with the same secret and addresses.");
   }
 
   private String whyNoOwner() {

@@ -100,6 +100,11 @@ final class ClusterMembers {
         .anyMatch(member -> node.equals(member.getAttribute(NODE_ID)) && checks(member).containsKey(check));
   }
 
+  /** Whether the program of each member has made its Vert.x itself, and so none has a secret. */
+  boolean areAllPlain() {
+    return hazelcast.getCluster().getMembers().stream().allMatch(member -> checks(member).isEmpty());
+  }
+
   /** Why this host does not belong to the oldest member; empty if it does. Others that do not are refused, too. */
   Optional<String> refusal() {
     Member oldest = hazelcast.getCluster().getMembers().iterator().next();

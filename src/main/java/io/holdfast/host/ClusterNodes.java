@@ -371,6 +371,17 @@ final class ClusterNodes {
         .findFirst();
   }
 
+  /** Whether that node says that it owns the objects. Callable from any thread. */
+  boolean claimsToLead(String node) {
+    Node said = nodes.get(node);
+    return said != null && node.equals(said.owner);
+  }
+
+  /** Whether any other node can vote, or could before it left. Callable from any thread. */
+  boolean hasMetVoter() {
+    return !away.isEmpty() || nodes.values().stream().anyMatch(node -> !node.voter.isEmpty());
+  }
+
   private static Optional<Long> behind(Voter voter, long last) {
     return last < 0 || voter.index() < 0 ? Optional.empty() : Optional.of(Math.max(0, last - voter.index()));
   }

@@ -2,11 +2,13 @@ package io.holdfast.host;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The hosts of {@code serve --cluster FILE}, the cluster of version 0.1. They have no secret, no log and no votes. An
- * object lives in the memory of the host that has made it, and is lost with that host alone.
+ * The hosts of a cluster without a log: those of {@code serve --cluster FILE}, and those that programs start on a
+ * clustered Vert.x of their own. They have no secret and no votes. An object lives in the memory of the host that has
+ * made it, and is lost with that host alone.
  *
  * <p>The oldest host does what else the owner does: it decides about names and keeps the sessions. It has nothing that
  * the others could not tell its successor, so it needs no majority. Halves that cannot see each other both go on.
@@ -36,9 +38,25 @@ public final class FormerHosts {
     return options.getChecks().containsKey(CHECK);
   }
 
-  /** Whether no such host runs that is older than this one. */
-  static boolean isOldest(String nodeId, ClusterMembers members, List<String> otherHosts) {
-    return members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
-        .noneMatch(node -> otherHosts.contains(node) && members.shows(node, CHECK));
+  /** Whether a host without a journal is one of these now. A program's host is, unless it finds others to follow. */
+  static boolean includes(String nodeId, HostOptions options, ClusterMembers members, ClusterNodes nodes) {
+    return !options.isCallsOnly() && (members.shows(nodeId, CHECK)
+        || options.getExpectedVoters() == 0 && members.areAllPlain() && !nodes.hasMetVoter());
+  }
+
+  /**
+   * Whether such a host should lead now.
+   *
+   * @param leads whether it does
+   */
+  static boolean shouldLead(String nodeId, boolean leads, ClusterMembers members, ClusterNodes nodes) {
+    List<String> otherHosts = nodes.otherHosts();
+    Stream<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
+        .filter(otherHosts::contains);
+    if (members.shows(nodeId, CHECK)) {
+      return older.noneMatch(node -> members.shows(node, CHECK));
+    }
+    // An old member may start its host late. The leader stays then, because it has the actors.
+    return leads ? older.noneMatch(nodes::claimsToLead) : nodes.claimant().isEmpty() && older.findAny().isEmpty();
   }
 }

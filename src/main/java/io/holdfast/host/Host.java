@@ -26,7 +26,9 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.lang.invoke.MethodHandles;
@@ -47,6 +49,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The host of this JVM. It owns objects and runs their operations; in a cluster it also reaches the objects of other
@@ -61,6 +65,7 @@ import org.jetbrains.annotations.ApiStatus;
  * }</pre>
  */
 public final class Host implements Shareable {
+  private static final Logger log = LoggerFactory.getLogger(Host.class);
   private static final String SHARED_MAP = "io.holdfast.host";
   /** The share of the maximum heap above which objects may not grow. */
   private static final int HEAP_PERCENT = 90;
@@ -72,6 +77,7 @@ public final class Host implements Shareable {
   private static final long RELIEF_MS = 1_000;
   /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
   private static final long LONGEST_HAND_OVER_MS = 10_000;
+  private static final long SAY_AFTER_MS = 3_000;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Drops objects when the host is short of memory. */
@@ -88,6 +94,8 @@ public final class Host implements Shareable {
 
   private final Vertx vertx;
   private final HostOptions options;
+  private final Path data; // null unless the host has opened its journal itself
+  private final Promise<Host> ready = Promise.promise();
   private final KnownTypes types;
   private final HostService service;
   private final Directory directory;
@@ -101,6 +109,7 @@ public final class Host implements Shareable {
   private final HeapGuard heap;
   private final FrameMemory frameMemory;
   private final ObjectsAddress address;
+  private final VerticleObjects ofVerticles;
   private final long sweep;
   private final long idleSweep;
   private final long sampling;
@@ -113,7 +122,8 @@ public final class Host implements Shareable {
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
-  private Host(Vertx vertx, HostOptions options, KnownTypes types, Directory directory) {
+  private Host(Vertx vertx, HostOptions options, Path data, KnownTypes types, Directory directory) {
+    this.data = data;
     this.vertx = vertx;
     this.options = options;
     this.directory = directory;
@@ -147,7 +157,8 @@ public final class Host implements Shareable {
     router = new Router(objects, actors, directory, service, sessions);
     actors.connect(router, service);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
-        name -> objects.running(name) != null);
+        this::listensHere);
+    ofVerticles = new VerticleObjects(vertx, router, objects);
     sweep = vertx.setPeriodic(SessionTable.SWEEP_EVERY_MS, tick -> {
       sessions.sweep();
       rates.measure(clock.nowMs());
@@ -162,6 +173,12 @@ public final class Host implements Shareable {
           sessions.attachedHere().forEach(session -> session.made().forEach(this::touch));
           service.dropIdle(clock.nowMs() - anonymousIdleMs);
         });
+  }
+
+  /** A durable object of a cluster does not count: it may move to another host while a message is on its way. */
+  private boolean listensHere(String name) {
+    ObjectVerticle object = objects.running(name);
+    return object != null && !(object.lasts() && directory.control().isPresent());
   }
 
   private int countActors() {
@@ -190,11 +207,49 @@ public final class Host implements Shareable {
    * Starts the host of a Vert.x instance with a copy of these options. If it has a durable journal, its objects and
    * sessions are restored first.
    *
-   * @return completes when the host accepts calls; fails if the instance has a host already or is closed, or if the
-   *     journal cannot be used
+   * <p>Verticles share the host. The first one that calls this starts it, and later ones get the same host, with their
+   * types added; their other options have no effect. It stays when they are undeployed.
+   *
+   * @return completes when the host accepts calls. Fails if the instance is closed or the journal cannot be used. Also
+   *     fails if the instance has a host already, unless a verticle calls this and that host has the journal that it
+   *     asks for
    */
   public static Future<Host> start(Vertx vertx, HostOptions options) {
-    return start(vertx, options, host -> { });
+    HostOptions own = new HostOptions(options);
+    Supplier<Future<Host>> start = () -> start(vertx, own, host -> host.sayIfItWaits(""));
+    ContextInternal verticle = VerticleHosts.current(vertx);
+    return verticle == null ? start.get() : VerticleHosts.start(verticle, own, start);
+  }
+
+  /** This host for another verticle, as soon as it has started. */
+  Future<Host> sharedWith(HostOptions wanted) {
+    boolean hasJournal = wanted.getData() == null ? !wanted.getJournal().durable() || wanted.getJournal() == journal
+        : data != null && data.toAbsolutePath().normalize().equals(wanted.getData().toAbsolutePath().normalize());
+    if (!hasJournal || options.isCallsOnly() && !wanted.isCallsOnly()) {
+      return Future.failedFuture(new IllegalStateException("this Vert.x instance has a host already, which "
+          + (hasJournal ? "only calls other hosts" : "does not have that journal") + "; call Host.start with these "
+          + "options first, before SharedObjects.connect or any verticle starts a host with others"));
+    }
+    return ready.future().andThen(done -> {
+      if (done.succeeded()) {
+        wanted.getTypes().forEach(this::register);
+      }
+    });
+  }
+
+  /** A host of a cluster may wait for others for ever. @param before what it has said last */
+  private void sayIfItWaits(String before) {
+    if (directory instanceof ClusterDirectory cluster) {
+      clock.after(SAY_AFTER_MS, () -> {
+        if (!ready.future().isComplete()) {
+          String now = cluster.awaited();
+          if (!now.equals(before)) {
+            log.warn("this host has not started yet. {}", now);
+          }
+          sayIfItWaits(now);
+        }
+      });
+    }
   }
 
   /** As above. @param starting gets the host while it reads its journal or waits for its cluster, if it gets so far */
@@ -214,8 +269,8 @@ public final class Host implements Shareable {
       Directory directory = member.isPresent() ? inCluster(vertx, own, member.get())
           : new LoneDirectory(own.getJournal().node().orElseGet(() -> UUID.randomUUID().toString()),
               () -> of(vertx).filter(Host::hasEntrances).isPresent());
-      Host host = new Host(vertx, own, types, directory);
-      Future<Host> started = host.begin();
+      Host host = new Host(vertx, own, options.getData(), types, directory);
+      Future<Host> started = host.begin().onComplete(host.ready);
       starting.accept(host);
       return started;
     });
@@ -489,12 +544,15 @@ public final class Host implements Shareable {
   /**
    * Deploys an object of a declared type that the caller makes. The object lives in memory, even if the host has a
    * durable journal. Fails with {@code WrongType} if the name is taken.
+   *
+   * <p>If a verticle calls this, the object ends when the verticle is undeployed. Other verticles that deploy the same
+   * class under that name share the first object, and it ends with the last of them.
    */
   public <T extends SharedObject<?>> Future<HostOperations.Created> deploy(String name, Class<T> type,
       Supplier<T> factory) {
     ObjectType declared = ObjectType.ofDeployed(type);
     register(declared);
-    return service.deploy(name, declared, factory::get);
+    return ofVerticles.deploy(name, type, () -> service.deploy(name, declared, factory::get));
   }
 
   /**
@@ -503,7 +561,7 @@ public final class Host implements Shareable {
    *
    * <p>The object lives in memory, even if the host has a durable journal, and clients cannot make others like it. If
    * they should, or if the state should be durable, register the class instead ({@link HostOptions#addType}, {@link
-   * ObjectType#ofPlainClass}) and call {@link #create}.
+   * ObjectType#ofPlainClass}) and call {@link #create}. In a verticle it ends as in {@link #deploy}.
    *
    * @param exposed the Java names of the methods to expose; if none are given, all public methods
    * @return fails with {@code WrongType} if the name is taken
@@ -512,7 +570,8 @@ public final class Host implements Shareable {
     String simpleName = instance.getClass().getSimpleName(); // an anonymous class has none
     String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
     ObjectType type = ObjectType.ofPlainInstance(typeName, instance.getClass(), Set.of(exposed));
-    return service.deploy(name, type, () -> SharedObject.ofPlain(instance));
+    return ofVerticles.deploy(name, instance.getClass(),
+        () -> service.deploy(name, type, () -> SharedObject.ofPlain(instance)));
   }
 
   /**

@@ -218,8 +218,8 @@ final class LocalObjects {
     root.runOnContext(go -> vertx.deployVerticle(verticle).onComplete(deployed));
     entry.deployment = deployed.future();
     return verticle.begin(vertx).compose(id -> {
+      verticle.listen(); // first: messages for a running object go to its consumer
       running.put(entry.name, verticle);
-      verticle.listen();
       Future<Void> kept = ttlMs > 0 ? verticle.expireAfter(ttlMs) : Future.succeededFuture();
       HoldfastException over = ended;
       Future<Void> gone = Future.succeededFuture();

@@ -2,8 +2,6 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ActorNames;
-import io.holdfast.model.Names;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectVerticle;
@@ -24,6 +22,7 @@ import java.util.function.Predicate;
  * client.
  *
  * <ul>
+ * <li>{@code holdfast.object.NAME}: a call of that object wherever it lives, for messages that are sent on this node.
  * <li>{@value #OBJECTS}: with the header {@code object: NAME} a call of that object wherever it lives, without the
  * header a call of the host itself ({@link HostOperations}); the body is the JSON of {@link BusCall}.
  * <li>{@value #SESSIONS}: {@code {"op": "open", "lease": ms}} answers {@code {"session", "secret", "lease",
@@ -98,21 +97,24 @@ final class ObjectsAddress {
       case OBJECTS -> receiveCall(message, delivery.body()); // not message.body(): it has none before it is sent
       case SESSIONS -> receiveSession(message, delivery.body());
       default -> {
-        String actor = delivery.send() ? actorAt(message.address()) : null;
-        if (actor == null) {
+        String object = delivery.send() ? routed(message.address()) : null;
+        if (object == null) {
           delivery.next();
         } else {
-          BusCall.receive(message, delivery.body(), actor, clock.nowMs(), router::call);
+          BusCall.receiveAtItsAddress(message, delivery.body(), object, clock.nowMs(), router::call);
         }
       }
     }
   }
 
-  /** The name in an address that may be an actor's; else null. Actors have no consumers: there may be millions. */
-  private String actorAt(String address) {
+  /**
+   * The name in the address of an object that has no consumer here; else null. No such address is registered in the
+   * cluster: there may be millions, and an actor has one before it exists.
+   */
+  private String routed(String address) {
     String name = address.startsWith(ObjectVerticle.ADDRESS_PREFIX)
         ? address.substring(ObjectVerticle.ADDRESS_PREFIX.length()) : "";
-    return ActorNames.type(name) == null || Names.isAnonymous(name) || listensHere.test(name) ? null : name;
+    return name.isEmpty() || listensHere.test(name) ? null : name;
   }
 
   private void receiveCall(Message<?> message, Object sent) {

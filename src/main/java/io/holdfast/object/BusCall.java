@@ -14,6 +14,8 @@ import io.holdfast.value.ValueJson;
 import io.holdfast.wire.CallFields;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,9 +36,11 @@ public final class BusCall extends Call {
   private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
 
   private final Message<?> message;
+  private final boolean isAtItsAddress;
 
-  private BusCall(Message<?> message, CallData data) {
+  private BusCall(Message<?> message, CallData data, boolean isAtItsAddress) {
     super(data);
+    this.isAtItsAddress = isAtItsAddress;
     this.message = message;
   }
 
@@ -46,12 +50,23 @@ public final class BusCall extends Call {
    * @param sent its body; a message that has not been sent yet does not tell it itself
    */
   public static void receive(Message<?> message, Object sent, String object, long nowMs, Consumer<Call> next) {
+    receive(message, sent, object, nowMs, false, next);
+  }
+
+  /** As above, for the object's own address. If there is no such object, that fails as any address without handlers. */
+  public static void receiveAtItsAddress(Message<?> message, Object sent, String object, long nowMs,
+      Consumer<Call> next) {
+    receive(message, sent, object, nowMs, true, next);
+  }
+
+  private static void receive(Message<?> message, Object sent, String object, long nowMs, boolean isAtItsAddress,
+      Consumer<Call> next) {
     BusCall call;
     try {
       if (!(sent instanceof JsonObject body)) {
         throw new BadArguments("a call is a JSON object {\"op\": …, \"args\": …}");
       }
-      call = new BusCall(message, read(body, message.headers(), object, nowMs));
+      call = new BusCall(message, read(body, message.headers(), object, nowMs), isAtItsAddress);
     } catch (BadArguments | IllegalArgumentException | MalformedValue | EncodeException e) {
       refuse(message, new BadArguments("a call of '" + object + "' is malformed: " + e.getMessage()));
       return;
@@ -84,6 +99,9 @@ public final class BusCall extends Call {
   protected void answered(Value result, HoldfastException failure) {
     if (failure == null) {
       message.reply(new JsonObject().put("result", tree(result)));
+    } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
+        && failure.getMessage().contains("'" + HoldfastException.shortened(target().name()) + "'")) { // not another
+      message.reply(new ReplyException(ReplyFailure.NO_HANDLERS, failure.toString()));
     } else {
       refuse(message, failure);
     }

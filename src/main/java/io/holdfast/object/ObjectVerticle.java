@@ -39,7 +39,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ObjectVerticle implements Deployable, ObjectEnvironment, Clock {
-  /** Where the object of a name listens in the JVM it lives in. */
+  /** The address of the object of a name begins so. On other nodes their hosts route its messages. */
   public static final String ADDRESS_PREFIX = "holdfast.object.";
 
   // A handler may call another object, whose answer calls another …: past this depth go through the event loop's queue.
@@ -63,7 +63,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   private EventLoop place; // null when any will do, and the object ends when it is idle
   private final CloseFuture resources = new CloseFuture(); // what the object opened, such as a server
   private ContextInternal context;
-  private MessageConsumer<JsonObject> consumer;
+  private volatile MessageConsumer<JsonObject> consumer; // null until it begins
   private volatile List<QuotaAccount> accounts = List.of();
   private List<QuotaAccount> counted = accounts; // on the context only
   private volatile boolean hasBegun;
@@ -120,7 +120,6 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * change of loop takes as long as a call. Callable from any thread.
    */
   public Future<Void> begin(Vertx vertx) {
-    consumer = vertx.eventBus().localConsumer(ADDRESS_PREFIX + runtime.name());
     ContextBuilder builder = ((VertxInternal) vertx).contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
         .withCloseFuture(resources);
     context = (place == null ? builder : builder.withEventLoop(place)).build();
@@ -137,6 +136,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   }
 
   private void firstTurn() {
+    // Made here, because a consumer ends with the verticle on whose context it was made.
+    consumer = context.owner().eventBus().localConsumer(ADDRESS_PREFIX + runtime.name());
     runtime.begin();
     hasBegun = true;
     count();
@@ -210,7 +211,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   @Override
   public Future<?> undeploy(Context given) {
-    return consumer.unregister().eventually(resources::close);
+    return (consumer == null ? Future.succeededFuture() : consumer.unregister()).eventually(resources::close);
   }
 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */

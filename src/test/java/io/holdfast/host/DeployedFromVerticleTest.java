@@ -1,14 +1,29 @@
 package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.WrongType;
+import io.holdfast.object.LedgerObject;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DeployedFromVerticleTest {
   private final Vertx vertx = Vertx.vertx();
@@ -34,5 +49,92 @@ class DeployedFromVerticleTest {
     join(vertx.undeploy(id));
     SharedObjects objects = join(SharedObjects.connect(vertx));
     assertThat(join(objects.counter("made-inside").get())).isEqualTo(5);
+    assertThat(request("made-inside", "get")).as("at its address").isEqualTo(5);
+  }
+
+  private Object request(String object, String operation) {
+    return join(vertx.eventBus().<JsonObject>request("holdfast.object." + object,
+        new JsonObject().put("op", operation))).body().getValue("result");
+  }
+
+  private void assertIsGone(String object) {
+    assertThatThrownBy(() -> request(object, "count")).cause().isInstanceOfSatisfying(ReplyException.class,
+        failure -> assertThat(List.of(failure.failureType(), failure.failureCode()))
+            .containsExactly(ReplyFailure.NO_HANDLERS, -1));
+  }
+
+  /** A plain class. */
+  public static class Visits {
+    private int count;
+
+    public int count() {
+      return ++count;
+    }
+  }
+
+  private static Deployable sharing(HostOptions options, String name, Supplier<?> instance) {
+    return context -> Host.start(context.owner(), options).compose(host -> host.deployPlain(name, instance.get()));
+  }
+
+  @Test
+  void aVerticleThatStartsTheHostAndDeploysAnObjectCanBeDeployedAgain(@TempDir Path data) {
+    Deployable verticle = sharing(new HostOptions().setData(data), "visits", Visits::new);
+    for (int round = 0; round < 2; round++) {
+      String id = join(vertx.deployVerticle(verticle));
+      assertThat(request("visits", "count")).isEqualTo(1);
+      join(vertx.undeploy(id));
+      assertIsGone("visits");
+    }
+    join(vertx.close()); // before its directory is removed
+  }
+
+  @Test
+  void instancesAndDeploymentsShareTheHostAndTheObjectUntilTheLastIsUndeployed(@TempDir Path data) {
+    Supplier<Deployable> verticle = () -> sharing(new HostOptions().setData(data), "visits", Visits::new);
+    String first = join(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
+    String second = join(vertx.deployVerticle(verticle.get()));
+    assertThat(request("visits", "count")).isEqualTo(1);
+    join(vertx.undeploy(first));
+    assertThat(request("visits", "count")).isEqualTo(2);
+    join(vertx.undeploy(second));
+    assertIsGone("visits");
+    join(vertx.close());
+  }
+
+  @Test
+  void theHostOutlivesTheVerticleThatStartedIt() {
+    String id = join(vertx.deployVerticle(sharing(new HostOptions().setAnonymousIdleMs(1), "visits", Visits::new)));
+    join(vertx.undeploy(id));
+    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+        new JsonObject().put("op", "open"))).body();
+    join(vertx.eventBus().request(session.getString("address"), session.copy().put("op", "renew")));
+    Host host = Host.of(vertx).orElseThrow();
+    join(join(SharedObjects.connect(vertx)).host().create("counter", Optional.empty(), DictValue.of()));
+    join(LocalCluster.until(vertx, "its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 0));
+  }
+
+  @Test
+  void whatDoesNotFitTheHostOrTheNameIsRefused(@TempDir Path data) {
+    join(vertx.deployVerticle(sharing(new HostOptions(), "visits", Visits::new)));
+    assertThatThrownBy(() -> join(vertx.deployVerticle(sharing(new HostOptions().setData(data), "b", Visits::new))))
+        .hasMessageContaining("does not have that journal");
+    assertThatThrownBy(() -> join(vertx.deployVerticle(sharing(new HostOptions(), "visits", () -> new Visits() { }))))
+        .hasCauseInstanceOf(WrongType.class);
+    assertThatThrownBy(() -> join(Host.start(vertx, new HostOptions()))).hasMessageContaining("has a host already");
+    assertThat(request("visits", "count")).isEqualTo(1);
+  }
+
+  @Test
+  void anObjectIsDeployedAndUndeployedAsAVerticle() {
+    SharedVerticle plain = SharedVerticle.ofPlain("visits", new Visits());
+    SharedVerticle declared = SharedVerticle.of("ledger", LedgerObject.class, LedgerObject::new);
+    for (int round = 1; round <= 2; round++) {
+      List<String> ids = List.of(join(vertx.deployVerticle(plain)), join(vertx.deployVerticle(declared)));
+      assertThat(request("visits", "count")).as("the instance is the same").isEqualTo(round);
+      assertThat(request("ledger", "describe")).asString().contains("ledger");
+      ids.forEach(id -> join(vertx.undeploy(id)));
+      assertIsGone("visits");
+      assertIsGone("ledger");
+    }
   }
 }

@@ -4,6 +4,8 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Shop;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.TestWorker;
 import io.holdfast.error.HoldfastException.Denied;
@@ -24,6 +26,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryContext;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,6 +131,25 @@ class OwnerChangeTest {
     enough.set(true);
     await(Future.all(clients), "the clients");
     assertThat(stored()).isEqualTo(before + added.get());
+  }
+
+  @Test
+  void anObjectHasOneAddressOnEveryNodeWhoeverLeads() {
+    VOTERS.forEach(host -> await(host.vertx().deployVerticle(Actors.of(Shop.StockActor.class)), "the actors"));
+    for (int round = 0; round < 2; round++) {
+      long value = stored();
+      for (Host host : hosts()) {
+        assertThat(request(host, "stored", "get")).isEqualTo(value);
+        assertThat(request(host, "stock/" + round + host.nodeId(), "reserve", "", 2)).isEqualTo(2);
+      }
+      handOver();
+    }
+    assertThat(request(bystander, "stock/0" + bystander.nodeId(), "reserved")).isEqualTo(2);
+  }
+
+  private static long request(Host from, String object, String operation, Object... arguments) {
+    return await(from.vertx().eventBus().<JsonObject>request("holdfast.object." + object, new JsonObject()
+        .put("op", operation).put("args", JsonArray.of(arguments))), "a request").body().getLong("result");
   }
 
   @Test

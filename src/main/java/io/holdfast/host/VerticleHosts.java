@@ -1,0 +1,48 @@
+package io.holdfast.host;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.shareddata.Shareable;
+import java.util.function.Supplier;
+
+/**
+ * Starts the host for verticles. They share one, and it belongs to none of them: Vert.x would end its timers and its
+ * addresses with the verticle that has started it. Thread-safe.
+ */
+final class VerticleHosts implements Shareable {
+  private static final String SHARED_MAP = "io.holdfast.starts";
+
+  private Future<?> latest = Future.succeededFuture(); // guarded by this
+
+  /** The context of the verticle whose code runs on this thread; null if it is none of this Vert.x instance. */
+  static ContextInternal current(Vertx vertx) {
+    ContextInternal context = ContextInternal.current();
+    return context != null && context.owner() == vertx && context.deploymentID() != null ? context.unwrap() : null;
+  }
+
+  /** Starts the host, or finds it. Completes on the context of the verticle. */
+  static Future<Host> start(ContextInternal verticle, HostOptions options, Supplier<Future<Host>> start) {
+    VertxInternal vertx = verticle.owner();
+    Promise<Host> started = verticle.promise();
+    Promise<Void> over = Promise.promise();
+    Future<?> before = vertx.sharedData().<String, VerticleHosts>getLocalMap(SHARED_MAP)
+        .computeIfAbsent(SHARED_MAP, first -> new VerticleHosts()).after(over.future());
+    before.onComplete(free -> vertx.createEventLoopContext().runOnContext(ofNoVerticle ->
+        Future.succeededFuture().compose(now -> Host.of(vertx).map(host -> host.sharedWith(options)).orElseGet(start))
+            .onComplete(done -> {
+              over.complete();
+              started.handle(done);
+            })));
+    return started.future();
+  }
+
+  /** One start follows the other, or two would open the same journal. @return the one before */
+  private synchronized Future<?> after(Future<?> next) {
+    Future<?> before = latest;
+    latest = next;
+    return before;
+  }
+}

@@ -1,0 +1,113 @@
+package io.holdfast.host;
+
+import io.holdfast.host.HostOperations.Created;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.object.ObjectVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The objects that verticles have deployed. Such an object is a resource of its verticle, as a server is: instances and
+ * deployments that give the same name and class share the first object, and it ends with the last of them. Thread-safe.
+ */
+final class VerticleObjects {
+  /** The object is gone at once. Without a leader, nobody takes the news that its name is free. */
+  private static final long LONGEST_DROP_MS = 5_000;
+
+  private final Vertx vertx;
+  private final Router router;
+  private final LocalObjects objects;
+  private final Map<String, Deployed> byName = new HashMap<>(); // guarded by this
+
+  private static final class Deployed {
+    private final Class<?> type;
+    private final Promise<Created> made = Promise.promise();
+    private final Promise<Void> dropped = Promise.promise();
+    private final Set<ContextInternal> verticles = new HashSet<>(); // guarded as above; empty while it is dropped
+
+    Deployed(Class<?> type) {
+      this.type = type;
+    }
+  }
+
+  VerticleObjects(Vertx vertx, Router router, LocalObjects objects) {
+    this.vertx = vertx;
+    this.router = router;
+    this.objects = objects;
+  }
+
+  /** @param make deploys the object; fails if the name is taken */
+  Future<Created> deploy(String name, Class<?> type, Supplier<Future<Created>> make) {
+    ContextInternal verticle = VerticleHosts.current(vertx);
+    if (verticle == null) {
+      return make.get();
+    }
+    Deployed before;
+    Deployed own;
+    synchronized (this) {
+      before = byName.get(name);
+      boolean isInUse = before != null && !before.verticles.isEmpty() && lives(name, before);
+      if (isInUse && (before.type != type || before.verticles.contains(verticle))) {
+        return before.made.future().transform(made -> make.get()); // which says that the name is taken
+      }
+      own = isInUse ? before : new Deployed(type);
+      own.verticles.add(verticle);
+      byName.put(name, own);
+    }
+    verticle.closeFuture().add(closed -> release(name, own, verticle).onComplete(done -> closed.succeed()));
+    if (own != before) {
+      whenDropped(before).compose(free -> make.get()).onComplete(own.made);
+    }
+    Promise<Created> answer = verticle.promise();
+    own.made.future().map(made -> own != before ? made : new Created(name, made.type(), made.incarnation(), false))
+        .onComplete(answer);
+    return answer.future();
+  }
+
+  private synchronized Future<Void> whenDropped(Deployed before) {
+    return before != null && before.verticles.isEmpty() ? before.dropped.future() : Future.succeededFuture();
+  }
+
+  /** A client may have dropped it. */
+  private boolean lives(String name, Deployed object) {
+    Future<Created> made = object.made.future();
+    ObjectVerticle running = objects.running(name);
+    return !made.isComplete()
+        || made.succeeded() && running != null && running.runtime().incarnation() == made.result().incarnation();
+  }
+
+  private Future<Void> release(String name, Deployed object, ContextInternal verticle) {
+    synchronized (this) {
+      object.verticles.remove(verticle);
+      if (!object.verticles.isEmpty()) {
+        return Future.succeededFuture();
+      }
+    }
+    object.made.future().compose(made -> {
+      if (!lives(name, object)) {
+        return Future.succeededFuture();
+      }
+      PromisedCall drop = new PromisedCall(new CallTarget(name, made.incarnation()), "drop", Arguments.none(),
+          Caller.anonymous());
+      router.call(drop);
+      return drop.answer().timeout(LONGEST_DROP_MS, TimeUnit.MILLISECONDS);
+    }).onComplete(done -> {
+      synchronized (this) {
+        byName.remove(name, object);
+      }
+      object.dropped.complete();
+    });
+    return object.dropped.future();
+  }
+}

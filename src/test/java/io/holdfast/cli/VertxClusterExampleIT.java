@@ -1,0 +1,40 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The one command of {@code examples/vertx-cluster} prints what its README shows. */
+@LongTest
+@StartsCluster
+class VertxClusterExampleIT {
+  private static final Path EXAMPLE = Path.of("examples/vertx-cluster").toAbsolutePath();
+
+  @TempDir
+  private Path directory;
+
+  @Test
+  void twoNodesOfTheVertxLauncherAndPythonShareAnObject() throws Exception {
+    int port = Integer.parseInt(ClusterOfHosts.freeAddress().split(":")[1]);
+    Path file = Files.writeString(directory.resolve("cluster.xml"), Files.readString(Path.of("cluster.xml"))
+        .replaceAll("<member>127.0.0.1:(7880|570[23])</member>", "").replace("5701", "" + port));
+    List<String> shown = Files.readString(EXAMPLE.resolve("README.md")).split("```text\n")[1].split("```")[0].lines()
+        .toList();
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of("CLUSTER_XML", file.toString()),
+        List.of(EXAMPLE.resolve("run").toString()))) {
+      run.awaitLine("node 1", HoldfastProcess.BUILD_S);
+      Ended ended = run.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+      assertThat(ended.out()).as("%s", ended).isEqualTo(shown);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.holdfast.host;
+
+import static io.holdfast.host.LocalCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import com.hazelcast.config.Config;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Shop;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Hosts that verticles start on clustered Vert.x instances which know nothing of Holdfast. */
+@LongTest
+@StartsCluster
+class PlainVertxClusterTest {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final byte[] SECRET = "the secret of the voters".getBytes(StandardCharsets.UTF_8);
+
+  private final List<Vertx> started = new ArrayList<>();
+  private final ClusterOptions options = new ClusterOptions(LOOPBACK, 0, SECRET);
+
+  @AfterEach
+  void stop() {
+    Collections.reverse(started);
+    started.forEach(vertx -> await(vertx.close(), "the end"));
+  }
+
+  private Vertx node() {
+    Config config = ClusterConfig.of(options);
+    config.getMemberAttributeConfig().getAttributes().clear();
+    VertxOptions plain = new VertxOptions();
+    plain.getEventBusOptions().setHost(LOOPBACK);
+    Vertx vertx = await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
+        .buildClustered(), "a plain Vert.x instance");
+    started.add(vertx);
+    options.addSeed(LOOPBACK + ":"
+        + Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort());
+    return vertx;
+  }
+
+  private static Future<String> share(Vertx vertx, String name) {
+    return vertx.deployVerticle(SharedVerticle.ofPlain(name, new DeployedFromVerticleTest.Visits()));
+  }
+
+  private static Object request(Vertx vertx, String object, String operation, Object... arguments) {
+    return await(vertx.eventBus().<JsonObject>request("holdfast.object." + object, new JsonObject().put("op", operation)
+        .put("args", JsonArray.of(arguments))), "a request").body().getValue("result");
+  }
+
+  @Test
+  void twoNodesAloneFindEachOthersObjectsByTheirAddresses() {
+    Vertx first = node();
+    Vertx second = node();
+    await(Future.all(share(first, "ann"), share(second, "bob")), "both verticles");
+    assertThat(request(first, "bob", "count")).isEqualTo(1);
+    assertThat(request(second, "bob", "count")).isEqualTo(2);
+    assertThat(request(second, "ann", "count")).isEqualTo(1);
+    assertThatThrownBy(() -> request(second, "nobody", "count")).isInstanceOfSatisfying(ReplyException.class,
+        failure -> assertThat(failure.failureType()).isEqualTo(ReplyFailure.NO_HANDLERS));
+
+    await(first.deployVerticle(Actors.of(Shop.StockActor.class)), "the actors");
+    assertThat(request(second, "stock/tea", "reserve", "", 2)).isEqualTo(2);
+
+    Vertx withoutHoldfast = node();
+    assertThat(await(withoutHoldfast.eventBus().<JsonObject>request("holdfast.objects",
+        new JsonObject().put("op", "count"), new DeliveryOptions().addHeader("object", "bob")), "a request").body()
+        .getValue("result")).isEqualTo(3);
+
+    await(first.close(), "the end of the leader");
+    String id = await(share(second, "ann"), "the name of the lost object");
+    await(second.undeploy(id), "its end");
+    assertThat(request(second, "bob", "count")).isEqualTo(4);
+  }
+
+  @Test
+  void aNodeSaysWhatItWaitsForAndALateHostLeavesTheLeaderAlone() throws InterruptedException {
+    BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+    AppenderBase<ILoggingEvent> listener = new AppenderBase<>() {
+      @Override
+      protected void append(ILoggingEvent event) {
+        warnings.add(event.getFormattedMessage());
+      }
+    };
+    Logger log = (Logger) LoggerFactory.getLogger(Host.class);
+    listener.start();
+    log.addAppender(listener);
+    try {
+      Vertx oldest = node();
+      Future<SharedObjects> client = SharedObjects.connect(oldest);
+      assertThat(warnings.poll(60, TimeUnit.SECONDS)).contains("waits for a host that leads", "Call Host.start");
+
+      Vertx leader = node();
+      await(leader.deployVerticle(Actors.of(Shop.StockActor.class)).compose(id -> share(leader, "bob")), "a host");
+      await(await(client, "the client").actor(Shop.Stock.class, "tea").reserve("", 2), "a call");
+
+      await(Host.of(oldest).orElseThrow().stop(), "the end of the host that only calls");
+      await(share(oldest, "ann"), "a host on the oldest node");
+      assertThat(request(oldest, "stock/tea", "reserved")).isEqualTo(2);
+    } finally {
+      log.detachAppender(listener);
+    }
+  }
+
+  @Test
+  void aVoterThatComesLaterTakesOver(@TempDir Path data) {
+    Vertx program = node();
+    await(share(program, "bob"), "a host");
+    Vertx voter = node();
+    Host withLog = await(Host.start(voter, new HostOptions().setExpectedVoters(1).setJournal(ClusterJournal.open(
+        new JournalOptions(data), DiskJournal.Surroundings.of(data, Runnable::run, progress -> { }), LOOPBACK,
+        options.getIdentity()))), "a voter");
+    assertThat(request(voter, "bob", "count")).isEqualTo(1);
+    await(await(SharedObjects.connect(program), "a client").counter("hits").add(1), "a call");
+    assertThat(withLog.has("hits")).isTrue();
+    stop();
+  }
+}
