@@ -135,12 +135,12 @@ public abstract class Actor<S extends Record> {
   protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
     String target = object().nameOf(type, key);
     return question.apply(type.cast(TypedProxies.of(Recorder.model(type), (operation, arguments) ->
-        object().ask(target, operation.name(), arguments))));
+        object().ask(this, target, operation.name(), arguments))));
   }
 
   /** Asks any object by its name, as {@link #ask(Class, String, Function)} does. */
   protected final Future<Value> ask(ObjectCall question) {
-    return object().ask(question.object(), question.op(), Arguments.of(question.args()));
+    return object().ask(this, question.object(), question.op(), Arguments.of(question.args()));
   }
 
   // ---------------------------------------------------------------- reminders
@@ -184,7 +184,7 @@ public abstract class Actor<S extends Record> {
   // ---------------------------------------------------------------- the host
 
   private Effects effects() {
-    return object().effects();
+    return object().effects(this);
   }
 
   private ActorObject object() {

@@ -51,7 +51,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   private final ActorData data = new ActorData();
   private LoadedActor home;
-  private Actor<?> actor; // null until it is needed
+  private volatile Actor<?> actor; // null until it is needed, and after a failure, whose code may still run
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
   private boolean handlesRefusal;
@@ -125,6 +125,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause()) : takeEffect(wanted, operation);
     outcome = null;
+    if (failure != null) {
+      actor = null;
+    }
     if (failure != null && !(failure instanceof Unavailable) && running() instanceof ReminderCall reminder) {
       ReminderSet due = reminder.due();
       ReminderSet next = Effects.next(due, wallMs());
@@ -239,10 +242,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   // ---------------------------------------------------------------- what the user's class uses
 
-  /** @throws IllegalStateException unless an operation runs */
-  Effects effects() {
+  /** @throws IllegalStateException unless an operation runs in this instance */
+  Effects effects(Actor<?> instance) {
     Effects now = effects;
-    if (now == null) {
+    if (now == null || instance != actor) {
       throw new IllegalStateException("no operation of '" + home.name() + "' runs; use the state, messages and "
           + "reminders before the Future of the operation completes");
     }
@@ -272,8 +275,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return calls.get(0);
   }
 
-  Future<Value> ask(String target, String operation, Arguments arguments) {
-    effects();
+  Future<Value> ask(Actor<?> instance, String target, String operation, Arguments arguments) {
+    effects(instance);
     if (handlesRefusal) {
       throw new IllegalStateException("refused() cannot wait for an answer; send this actor a message, and ask there");
     }

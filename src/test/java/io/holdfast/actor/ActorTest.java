@@ -117,6 +117,19 @@ class ActorTest {
   }
 
   @Test
+  void codeThatOutlivesAFailedOperationIsNoPartOfTheNext() {
+    Promise<Void> database = Promise.promise();
+    Promise<Void> timeout = Promise.promise();
+    Promise<Void> next = Promise.promise();
+    run(actor -> Future.all(database.future().compose(stored -> actor.note("late")), timeout.future()));
+    timeout.fail("too slow");
+    run(actor -> next.future().compose(done -> actor.note("next")));
+    database.complete();
+    next.complete();
+    assertThat(notes()).containsExactly("next");
+  }
+
+  @Test
   void anActorBeginsAnewAfterItIsDeleted() {
     let(actor -> {
       actor.note("old");
