@@ -6,6 +6,7 @@ import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.actor.Effects.Loaded;
+import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
@@ -46,8 +47,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
   private static final long LONGEST_ASK_MS = 30_000;
   private static final int LONGEST_ERROR = 500;
-  /** A handler of a refusal may send beyond a full outbox. Otherwise the refused message could never leave it. */
-  private static final int OUTBOXES_FOR_REFUSALS = 2;
+  /** A message may send beyond a full outbox. Otherwise two full outboxes could wait for each other for ever. */
+  private static final int OUTBOXES_FOR_MESSAGES = 2;
+  /** A handler of a refusal may send beyond that. Otherwise the refused message could never leave the outbox. */
+  private static final int OUTBOXES_FOR_REFUSALS = 3;
 
   private final ActorData data = new ActorData();
   private LoadedActor home;
@@ -145,7 +148,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireMayChange(operation);
         requireReceivable(operation);
         requireReadable(facts.get(0));
-        wanted.requireRoomInOutbox(home.name(), 1);
+        wanted.requireRoomInOutbox(home.name(), running() instanceof Attempt ? OUTBOXES_FOR_MESSAGES : 1);
         home.requireRoom(() -> wanted.grows(facts));
         commitAll(facts);
       }

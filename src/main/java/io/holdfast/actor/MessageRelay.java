@@ -93,7 +93,7 @@ final class MessageRelay {
   }
 
   /** One attempt to deliver a message. */
-  private final class Attempt extends PromisedCall {
+  final class Attempt extends PromisedCall {
     private final MessageSent message;
     private final Attempt before; // in its round; null for the first
 

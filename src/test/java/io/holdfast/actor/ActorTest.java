@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateModel;
@@ -154,6 +155,20 @@ class ActorTest {
       throw new IllegalStateException("no database");
     }));
     assertThat(shared.actor().notes().cause()).isInstanceOf(Failed.class).hasMessageContaining("no database");
+  }
+
+  // ---------------------------------------------------------------- messages
+
+  @Test
+  void anOutboxThatIsFullOfMessagesToItsOwnActorEmpties() {
+    steps.put("pass on", actor -> {
+      actor.send(ObjectCall.of("jobs", "put", 1));
+      return Future.succeededFuture();
+    });
+    let(actor -> IntStream.range(0, Effects.MOST_MESSAGES)
+        .forEach(i -> actor.send(Script.class, "one", step("pass on"))));
+    assertThat(kit.advance(Duration.ofSeconds(5)).use().waiting()).isZero();
+    assertThat(kit.sent()).hasSize(2 * Effects.MOST_MESSAGES);
   }
 
   // ---------------------------------------------------------------- reminders
