@@ -10,7 +10,6 @@ import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
@@ -58,6 +57,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
   private boolean handlesRefusal;
+  private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
 
   void runsIn(LoadedActor where) {
@@ -77,6 +77,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (due != null && data.reminders().get(due.name()) != due) {
       return Value.none(); // it was set anew or cancelled while its call was queued
     }
+    isTriedAgain = due != null || running() instanceof Attempt;
     begin();
     try {
       if (due != null) {
@@ -263,9 +264,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return wallMs();
   }
 
-  /** @throws NoSuchObject if no class of that type is deployed */
+  /**
+   * A handler of a refusal runs only once, so its message waits for a class that is missing.
+   *
+   * @throws HoldfastException if no class of that type is deployed
+   */
   String nameOf(Class<?> declaration, String key) {
-    return home.requireClassOf(ActorNames.of(declaration, key));
+    String name = ActorNames.of(declaration, key);
+    return handlesRefusal ? name : home.requireClassOf(name, isTriedAgain);
   }
 
   /** The one call that the function makes of this actor. */

@@ -158,10 +158,14 @@ public final class ActorTable {
     }
   }
 
-  String requireClassOf(String actor) {
+  /**
+   * @param waits whether the caller can wait for a type that is not known at all
+   * @throws HoldfastException if no class of that actor is deployed
+   */
+  String requireClassOf(String actor, boolean waits) {
     if (classes.find(ActorNames.type(actor)) == null && host.needsClassOfTarget()) {
       String why = "'" + actor + "' cannot be called: " + classes.missing(ActorNames.type(actor));
-      throw covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
+      throw waits || covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
     }
     return actor;
   }

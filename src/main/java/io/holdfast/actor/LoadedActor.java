@@ -2,7 +2,6 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
@@ -148,9 +147,9 @@ final class LoadedActor implements ObjectEnvironment {
 
   // ---------------------------------------------------------------- other objects
 
-  /** @throws NoSuchObject if no class of that actor is deployed */
-  String requireClassOf(String actor) {
-    return table.requireClassOf(actor);
+  /** As {@link ActorTable#requireClassOf}. */
+  String requireClassOf(String actor, boolean waits) {
+    return table.requireClassOf(actor, waits);
   }
 
   /** Completes in the name of the operation that asks, so that its further calls are known as its own. */

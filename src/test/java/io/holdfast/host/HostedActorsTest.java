@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -149,6 +150,26 @@ class HostedActorsTest {
     await(host.vertx().undeploy(deployment));
     assertThatThrownBy(() -> await(cart("1").add("tea", 1))).isInstanceOf(NoSuchObject.class)
         .hasMessageContaining("no actors of the type 'stock', but cart");
+  }
+
+  /** Adds in a reminder. */
+  static final class LateCartActor extends CartActor {
+    @Override
+    public Future<Void> abandon() {
+      remind("add", Duration.ZERO, (Cart cart) -> cart.add("tea", 1));
+      return Future.succeededFuture();
+    }
+  }
+
+  @Test
+  void aReminderWaitsForTheClassThatItSendsTo() {
+    await(host.vertx().undeploy(deployment));
+    await(host.vertx().deployVerticle(Actors.of(LateCartActor.class)));
+    await(cart("42").abandon());
+    kept.eventually("an attempt", () -> host.actors().get(0).delay().isPresent() || host.actors().get(0).failed() > 0);
+    assertThat(host.actors().get(0).failed()).isZero();
+    await(host.vertx().deployVerticle(Actors.of(StockActor.class)));
+    kept.eventually("the stock", () -> host.size() == 2);
   }
 
   @Test
