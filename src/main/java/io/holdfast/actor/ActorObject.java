@@ -77,6 +77,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (due != null && data.reminders().get(due.name()) != due) {
       return Value.none(); // it was set anew or cancelled while its call was queued
     }
+    if (running() instanceof Attempt attempt) {
+      attempt.foundOperation();
+    }
     isTriedAgain = due != null || running() instanceof Attempt;
     begin();
     try {

@@ -96,6 +96,7 @@ final class MessageRelay {
   final class Attempt extends PromisedCall {
     private final MessageSent message;
     private final Attempt before; // in its round; null for the first
+    private volatile boolean hasFoundOperation;
 
     Attempt(MessageSent message, long floor, Attempt before) {
       super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
@@ -109,6 +110,11 @@ final class MessageRelay {
       return before == null || before.madeFacts() ? null : new Unavailable("an earlier message comes first");
     }
 
+    /** The class of its target has the operation. Whatever is missing from now on, that operation misses. */
+    void foundOperation() {
+      hasFoundOperation = true;
+    }
+
     /** Null if the target has taken the message. */
     HoldfastException failure() {
       return (HoldfastException) answer().cause();
@@ -116,7 +122,8 @@ final class MessageRelay {
 
     /** Whether the target has taken or refused the message. Otherwise it may take it later. */
     boolean isFinal() {
-      boolean lacksClass = failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation;
+      boolean lacksClass = !hasFoundOperation
+          && (failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation);
       return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
     }
 

@@ -171,6 +171,13 @@ class ActorTest {
     assertThat(kit.sent()).hasSize(2 * Effects.MOST_MESSAGES);
   }
 
+  @Test
+  void aMessageWhoseOperationFindsNoObjectIsRefused() {
+    steps.put("ask", actor -> actor.ask(ObjectCall.of("nowhere", "size")));
+    let(actor -> actor.send(Script.class, "two", step("ask")));
+    assertThat(kit.use()).extracting(ActorUse::failed, ActorUse::waiting).containsExactly(1L, 0L);
+  }
+
   // ---------------------------------------------------------------- reminders
 
   @Test
