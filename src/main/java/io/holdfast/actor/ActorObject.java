@@ -215,7 +215,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private boolean handle(ObjectCall call, HoldfastException refusal, ActorFact end) {
     try {
       begin();
-    } catch (RuntimeException | LinkageError cannotRun) {
+    } catch (Throwable cannotRun) {
       return false;
     }
     commitAll(List.of(end));
@@ -229,7 +229,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         commitAll(facts); // beyond a quota, too: it makes up for what was accepted before
       }
       loaded = wanted.loaded();
-    } catch (RuntimeException | Error thrown) {
+    } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
       String what = "'" + home.name() + "' has called " + call.object() + "." + call.op() + ", which failed: "
           + shown(refusal) + (thrown == refusal ? "" : ". Then its refused() failed: " + shown(Failures.of(thrown)));
       log.warn("{}. It is not tried again; override refused() in {} to handle it",

@@ -178,6 +178,21 @@ class ActorTest {
     assertThat(kit.use()).extracting(ActorUse::failed, ActorUse::waiting).containsExactly(1L, 0L);
   }
 
+  @Test
+  void anErrorOfTheFactoryLetsARefusalWait() {
+    kit.stub("jobs", call -> {
+      throw new Unavailable("not now");
+    });
+    let(actor -> actor.send(ObjectCall.of("jobs", "put", 1)));
+    kit.restart(Actors.of(Scripted.class, () -> {
+      throw new AssertionError("no database");
+    })).stub("jobs", call -> {
+      throw new BadArguments("never");
+    }).advance(Duration.ofSeconds(1));
+    assertThat(kit.actor().notes().cause()).isInstanceOf(Failed.class);
+    assertThat(kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps))).use().failed()).isEqualTo(1);
+  }
+
   // ---------------------------------------------------------------- reminders
 
   @Test
