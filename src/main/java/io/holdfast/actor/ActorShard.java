@@ -245,11 +245,17 @@ final class ActorShard {
 
   // ---------------------------------------------------------------- reminders
 
-  /** Takes over actors from the journal. One that has nothing is loaded once, in order to be removed. */
+  /**
+   * Takes over actors from the journal. One that has nothing is loaded once, in order to be removed. One that refers to
+   * an anonymous object is loaded so that the host keeps that.
+   */
   void begin(Iterator<ActorCell> cells) {
     for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
       ActorCell cell = cells.next();
       plan(cell, cell.exists() ? cell.summary().reminderMs() : loop.wallMs());
+      if (table.isOpen() && StoredActor.mayReferToAnonymous(cell.idle)) {
+        load(cell);
+      }
     }
     if (cells.hasNext() && table.isOpen()) {
       loop.run(() -> begin(cells));

@@ -69,7 +69,8 @@ public final class ActorTable {
       String name = actor.made().object();
       ActorCell cell = add(name, actor.made().incarnation(), shardOf(name));
       actor.moveTo(cell).forEach(message -> relay.restore(cell, message));
-      if (!cell.exists() || cell.summary().reminderMs() != ActorData.NEVER) {
+      if (!cell.exists() || cell.summary().reminderMs() != ActorData.NEVER
+          || StoredActor.mayReferToAnonymous(cell.idle)) {
         toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
       }
     }

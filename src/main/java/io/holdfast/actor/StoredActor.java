@@ -12,6 +12,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -145,6 +146,12 @@ public final class StoredActor {
     into.replay(new StoredRecord.Kept(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(),
         packed.answers()));
     into.replay(Arrays.stream(packed.facts()).map(byte[].class::cast).toList());
+  }
+
+  /** Whether a text in its facts begins as the names of anonymous objects do. Cheaper than to decode them. */
+  static boolean mayReferToAnonymous(Captured packed) {
+    return packed != null && packed.facts() != null && Arrays.stream(packed.facts())
+        .anyMatch(fact -> new String((byte[]) fact, StandardCharsets.ISO_8859_1).contains("\"~"));
   }
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */

@@ -12,6 +12,7 @@ import io.holdfast.model.OnWorker;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -143,6 +144,15 @@ class ActorTest {
     });
     assertThat(kit.restart().reminders()).containsOnlyKeys("new");
     assertThat(notes()).containsExactly("new");
+  }
+
+  @Test
+  void anActorThatRefersToAnAnonymousObjectIsLoadedAlsoAfterARestart() {
+    run(actor -> actor.note(new RefValue("~1", "queue", 1)));
+    steps.put("named", actor -> actor.note(new RefValue("jobs", "queue", 2)));
+    kit.actor(Script.class, "two").run("named");
+    assertThat(kit.advance(Duration.ofMinutes(1)).use().loaded()).isEqualTo(1);
+    assertThat(kit.restart().advance(Duration.ofMinutes(1)).use().loaded()).isEqualTo(1);
   }
 
   @Test
