@@ -12,7 +12,9 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -246,20 +248,34 @@ public final class StateModel {
 
   /** A component that a record does not have would be lost silently with the next change. An empty one is no loss. */
   private static void requireKnown(Value kept, Value read) {
-    if (kept instanceof DictValue whole && read instanceof DictValue known) {
-      whole.entries().forEach((name, part) -> {
-        Value partRead = known.entries().get(name);
-        if (partRead == null && part != NoneValue.NONE) {
-          throw new IllegalStateException("its record does not have the component " + name + "; run the class that "
-              + "has it, or raise @StateVersion and implement upgrade()");
-        }
-        requireKnown(part, partRead);
-      });
-    } else if (kept instanceof ListValue whole && read instanceof ListValue known) {
-      for (int i = 0; i < Math.min(whole.items().size(), known.items().size()); i++) {
-        requireKnown(whole.items().get(i), known.items().get(i));
+    if (!kept.equals(read)) {
+      requireKnown(List.of(kept), List.of(read));
+    }
+  }
+
+  /** The items of a list are compared all together, because a record or a set may give them in another order. */
+  private static void requireKnown(List<Value> kept, List<Value> read) {
+    Map<Value, List<Value>> known = partsOf(read, new HashMap<>());
+    partsOf(kept, new LinkedHashMap<>()).forEach((name, parts) -> {
+      if (known.containsKey(name)) {
+        requireKnown(parts, known.get(name));
+      } else if (parts.stream().anyMatch(part -> part != NoneValue.NONE)) {
+        throw new IllegalStateException("its record does not have the component " + name + "; run the class that "
+            + "has it, or raise @StateVersion and implement upgrade()");
+      }
+    });
+  }
+
+  /** Adds the entries of these dicts, and of those in these lists. */
+  private static Map<Value, List<Value>> partsOf(List<Value> values, Map<Value, List<Value>> byName) {
+    for (Value value : values) {
+      if (value instanceof DictValue dict) {
+        dict.entries().forEach((name, part) -> byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(part));
+      } else if (value instanceof ListValue list) {
+        partsOf(list.items(), byName);
       }
     }
+    return byName;
   }
 
   private static Map<String, Object> plain(DictValue parts) {

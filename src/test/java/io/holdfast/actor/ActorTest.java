@@ -12,12 +12,15 @@ import io.holdfast.model.OnWorker;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -276,6 +279,33 @@ class ActorTest {
         actor -> actor.remind("two", Duration.ZERO, any.andThen(any)))
         .forEach(wrong -> assertThat(let(wrong).cause()).isInstanceOf(BadArguments.class));
     assertThat(kit.isDeleted()).isTrue();
+  }
+
+  // ---------------------------------------------------------------- versions
+
+  @Test
+  void aRecordMayPutItsItemsInAnotherOrder() {
+    record Shuffled(List<Map<String, Integer>> items) {
+      Shuffled {
+        Collections.reverse(items);
+      }
+    }
+    StateModel form = StateModel.ofActor(Shuffled.class, Shuffled.class);
+    DictValue kept = DictValue.of("items", Value.list(DictValue.of("tea", 1), DictValue.of("rice", 2)));
+    List<Object> read = new ArrayList<>();
+    form.read(1, kept, null, read::add);
+    assertThat(((Shuffled) read.get(0)).items()).containsExactly(Map.of("rice", 2), Map.of("tea", 1));
+  }
+
+  @Test
+  void aComponentThatAnItemWouldLoseIsFound() {
+    record Item(int count) {
+    }
+    record Items(List<Item> items) {
+    }
+    DictValue kept = DictValue.of("items", Value.list(DictValue.of("count", 1), DictValue.of("count", 1, "note", "x")));
+    assertThatThrownBy(() -> StateModel.ofActor(Items.class, Items.class).read(1, kept, null, state -> { }))
+        .isInstanceOf(Unavailable.class).hasMessageContaining("the component 'note'");
   }
 
   // ---------------------------------------------------------------- classes
