@@ -102,18 +102,26 @@ public final class StoredActor {
   /** A broken actor keeps its runtime, which knows why. */
   private void pack() {
     if (runtime != null && runtime.whyEnded() == null) {
-      packed = capture();
-      summary = object.data().summary();
-      outbox = List.copyOf(object.data().outbox());
-      runtime = null;
-      object = null;
+      capture();
     }
   }
 
-  /** @throws HoldfastException if its facts could not be applied */
+  /**
+   * Packs the actor: only so does it forget the sessions that have ended.
+   *
+   * @throws HoldfastException if its facts could not be applied
+   */
   public Captured capture() {
     synchronized (replay) {
-      return withSessions(packed != null ? packed : pack(made, unpacked().capture()), replay.lives);
+      if (packed == null) {
+        packed = pack(made, unpacked().capture());
+        summary = object.data().summary();
+        outbox = List.copyOf(object.data().outbox());
+        runtime = null;
+        object = null;
+      }
+      packed = withSessions(packed, replay.lives);
+      return packed;
     }
   }
 

@@ -266,6 +266,16 @@ class MessageCrashTest {
   }
 
   @Test
+  void aFollowerForgetsEndedSessionsWithItsSnapshot() {
+    StoredActor copy = new StoredActor.Replay(session -> false)
+        .add(new Made("sender/0", 1, StoredActor.type().name(), ActorTable.NO_OPTIONS));
+    copy.replay(runtime -> runtime.replay(new StoredRecord.Turn(1, 1, List.of(),
+        List.of(new JournalRecord.Progress("ended", 1, null)), List.of())));
+    assertThat(copy.capture().sessions()).isEmpty();
+    copy.replay(runtime -> assertThat(runtime.capture().sessions()).isEmpty());
+  }
+
+  @Test
   void aTargetThatHasTakenManyLaterMessagesStillTakesTheEarliest() {
     classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
     start();
