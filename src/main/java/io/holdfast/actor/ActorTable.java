@@ -316,8 +316,12 @@ public final class ActorTable {
     return onEachShard(shard -> shard.close(reason));
   }
 
-  /** Takes the actors of a closed table out of their quotas. Looks at every actor. */
+  /**
+   * Takes the actors of a closed table out of their quotas, and lets go of them: a message that waits in a queue may
+   * refer to the table for long. Looks at every actor.
+   */
   public void uncount() {
     cells.values().forEach(cell -> cell.count(Summary.NOTHING));
+    onEachShard(shard -> { }).onComplete(quiet -> cells.clear()); // no call that runs may miss its actor
   }
 }

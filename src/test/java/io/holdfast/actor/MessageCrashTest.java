@@ -276,6 +276,17 @@ class MessageCrashTest {
   }
 
   @Test
+  void theTableOfAnEndedTermKeepsNoActors() {
+    classes.add(this, Actors.of(SenderActor.class).read());
+    start();
+    sender(0).go("0", 1);
+    assertThat(life.table.from("", true)).hasNext();
+    life.table.close(new Unavailable("another host leads"));
+    life.table.uncount();
+    assertThat(life.table.from("", true)).isExhausted();
+  }
+
+  @Test
   void aTargetThatHasTakenManyLaterMessagesStillTakesTheEarliest() {
     classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
     start();
