@@ -10,7 +10,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.object.Clock;
+import io.holdfast.object.Loop;
 import io.holdfast.overview.Overview.Event;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ final class MessageRelay {
   private static final int MOST_UNDER_WAY = 2_048;
   private static final long FIRST_PAUSE_MS = 20;
   private static final long LONGEST_PAUSE_MS = 1_000;
+  /** So many targets are called at the start before others on the event loop get their turn. */
+  private static final int AT_ONCE = 256;
   /** Targets that are looked at for the operator. */
   private static final int MOST_LOOKED_AT = 10_000;
 
@@ -136,14 +139,14 @@ final class MessageRelay {
   }
 
   private final ActorHost host;
-  private final Clock clock;
+  private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>(); // guarded by this, as is all within them
   private boolean hasStarted; // guarded by this
   private volatile boolean closed;
 
-  MessageRelay(ActorHost host, Clock clock) {
+  MessageRelay(ActorHost host, Loop loop) {
     this.host = host;
-    this.clock = clock;
+    this.loop = loop;
   }
 
   // ---------------------------------------------------------------- messages come
@@ -161,7 +164,7 @@ final class MessageRelay {
   private Message note(ActorCell sender, MessageSent fact) {
     Target target = targets.computeIfAbsent(fact.call().object(), Target::new);
     Lane lane = target.lanes.computeIfAbsent(sender, first -> new Lane(sender, target));
-    Message message = new Message(fact, lane, clock.nowMs());
+    Message message = new Message(fact, lane, loop.nowMs());
     lane.messages.add(message);
     if (lane.messages.size() == 1) {
       target.byAge.add(lane);
@@ -188,7 +191,16 @@ final class MessageRelay {
       hasStarted = true;
       all = List.copyOf(targets.values());
     }
-    all.forEach(this::deliver);
+    deliverAll(all.iterator());
+  }
+
+  private void deliverAll(Iterator<Target> rest) {
+    for (int left = AT_ONCE; left > 0 && rest.hasNext(); left--) {
+      deliver(rest.next());
+    }
+    if (rest.hasNext() && !closed) {
+      loop.run(() -> deliverAll(rest));
+    }
   }
 
   /** The turns that have sent these messages are durable. */
@@ -313,7 +325,7 @@ final class MessageRelay {
     if (!target.pauses && !closed) {
       target.pauses = true;
       target.pauseMs = Math.min(Math.max(FIRST_PAUSE_MS, 2 * target.pauseMs), LONGEST_PAUSE_MS);
-      clock.after(target.pauseMs, () -> {
+      loop.after(target.pauseMs, () -> {
         synchronized (this) {
           target.pauses = false;
         }
@@ -343,7 +355,7 @@ final class MessageRelay {
     Map<ActorCounts, Event> shown = new HashMap<>();
     oldest.forEach((type, message) -> {
       Target target = message.lane.target;
-      shown.put(type, new Event(clock.nowMs() - message.sinceMs, "A message of '" + message.lane.sender.name
+      shown.put(type, new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.lane.sender.name
           + "' waits for " + target.name + "." + message.fact.call().op()
           + (target.trouble == null ? "" : ": " + target.trouble)));
     });

@@ -206,6 +206,20 @@ class ActorTest {
     assertThat(kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps))).use().failed()).isEqualTo(1);
   }
 
+  @Test
+  void callsRunWhileTheMessagesOfAJournalLeave() {
+    List<String> targets = IntStream.range(0, 1_000).mapToObj(i -> "jobs" + i).toList();
+    targets.forEach(target -> kit.stub(target, call -> {
+      throw new Unavailable("not now");
+    }));
+    let(actor -> targets.forEach(target -> actor.send(ObjectCall.of(target, "put", 1))));
+    List<ObjectCall> taken = new ArrayList<>();
+    targets.forEach(target -> kit.stub(target, taken::add));
+    kit.stub(targets.get(0), call -> run(actor -> actor.note(taken.size())).isComplete()).restart();
+    assertThat(taken).hasSize(targets.size() - 1);
+    assertThat(((Number) notes().get(0)).intValue()).isLessThan(taken.size());
+  }
+
   // ---------------------------------------------------------------- reminders
 
   @Test
