@@ -6,10 +6,10 @@ import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.actor.Effects.Loaded;
+import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
@@ -46,15 +46,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
   private static final long LONGEST_ASK_MS = 30_000;
   private static final int LONGEST_ERROR = 500;
-  /** A handler of a refusal may send beyond a full outbox. Otherwise the refused message could never leave it. */
-  private static final int OUTBOXES_FOR_REFUSALS = 2;
+  /** A message may send beyond a full outbox. Otherwise two full outboxes could wait for each other for ever. */
+  private static final int OUTBOXES_FOR_MESSAGES = 2;
+  /** A handler of a refusal may send beyond that. Otherwise the refused message could never leave the outbox. */
+  private static final int OUTBOXES_FOR_REFUSALS = 3;
 
   private final ActorData data = new ActorData();
   private LoadedActor home;
-  private Actor<?> actor; // null until it is needed
+  private volatile Actor<?> actor; // null until it is needed, and after a failure, whose code may still run
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
   private boolean handlesRefusal;
+  private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
 
   void runsIn(LoadedActor where) {
@@ -74,6 +77,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (due != null && data.reminders().get(due.name()) != due) {
       return Value.none(); // it was set anew or cancelled while its call was queued
     }
+    if (running() instanceof Attempt attempt) {
+      attempt.foundOperation();
+    }
+    isTriedAgain = due != null || running() instanceof Attempt;
     begin();
     try {
       if (due != null) {
@@ -125,6 +132,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause()) : takeEffect(wanted, operation);
     outcome = null;
+    if (failure != null) {
+      actor = null;
+    }
     if (failure != null && !(failure instanceof Unavailable) && running() instanceof ReminderCall reminder) {
       ReminderSet due = reminder.due();
       ReminderSet next = Effects.next(due, wallMs());
@@ -142,7 +152,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireMayChange(operation);
         requireReceivable(operation);
         requireReadable(facts.get(0));
-        wanted.requireRoomInOutbox(home.name(), 1);
+        wanted.requireRoomInOutbox(home.name(), running() instanceof Attempt ? OUTBOXES_FOR_MESSAGES : 1);
         home.requireRoom(() -> wanted.grows(facts));
         commitAll(facts);
       }
@@ -205,7 +215,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private boolean handle(ObjectCall call, HoldfastException refusal, ActorFact end) {
     try {
       begin();
-    } catch (RuntimeException | LinkageError cannotRun) {
+    } catch (Throwable cannotRun) {
       return false;
     }
     commitAll(List.of(end));
@@ -219,7 +229,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         commitAll(facts); // beyond a quota, too: it makes up for what was accepted before
       }
       loaded = wanted.loaded();
-    } catch (RuntimeException | Error thrown) {
+    } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
       String what = "'" + home.name() + "' has called " + call.object() + "." + call.op() + ", which failed: "
           + shown(refusal) + (thrown == refusal ? "" : ". Then its refused() failed: " + shown(Failures.of(thrown)));
       log.warn("{}. It is not tried again; override refused() in {} to handle it",
@@ -239,10 +249,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   // ---------------------------------------------------------------- what the user's class uses
 
-  /** @throws IllegalStateException unless an operation runs */
-  Effects effects() {
+  /** @throws IllegalStateException unless an operation runs in this instance */
+  Effects effects(Actor<?> instance) {
     Effects now = effects;
-    if (now == null) {
+    if (now == null || instance != actor) {
       throw new IllegalStateException("no operation of '" + home.name() + "' runs; use the state, messages and "
           + "reminders before the Future of the operation completes");
     }
@@ -257,9 +267,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return wallMs();
   }
 
-  /** @throws NoSuchObject if no class of that type is deployed */
+  /**
+   * A handler of a refusal runs only once, so its message waits for a class that is missing.
+   *
+   * @throws HoldfastException if no class of that type is deployed
+   */
   String nameOf(Class<?> declaration, String key) {
-    return home.requireClassOf(ActorNames.of(declaration, key));
+    String name = ActorNames.of(declaration, key);
+    return handlesRefusal ? name : home.requireClassOf(name, isTriedAgain);
   }
 
   /** The one call that the function makes of this actor. */
@@ -272,8 +287,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return calls.get(0);
   }
 
-  Future<Value> ask(String target, String operation, Arguments arguments) {
-    effects();
+  Future<Value> ask(Actor<?> instance, String target, String operation, Arguments arguments) {
+    effects(instance);
     if (handlesRefusal) {
       throw new IllegalStateException("refused() cannot wait for an answer; send this actor a message, and ask there");
     }

@@ -69,7 +69,8 @@ public final class ActorTable {
       String name = actor.made().object();
       ActorCell cell = add(name, actor.made().incarnation(), shardOf(name));
       actor.moveTo(cell).forEach(message -> relay.restore(cell, message));
-      if (!cell.exists() || cell.summary().reminderMs() != ActorData.NEVER) {
+      if (!cell.exists() || cell.summary().reminderMs() != ActorData.NEVER
+          || StoredActor.mayReferToAnonymous(cell.idle)) {
         toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
       }
     }
@@ -158,10 +159,14 @@ public final class ActorTable {
     }
   }
 
-  String requireClassOf(String actor) {
+  /**
+   * @param waits whether the caller can wait for a type that is not known at all
+   * @throws HoldfastException if no class of that actor is deployed
+   */
+  String requireClassOf(String actor, boolean waits) {
     if (classes.find(ActorNames.type(actor)) == null && host.needsClassOfTarget()) {
       String why = "'" + actor + "' cannot be called: " + classes.missing(ActorNames.type(actor));
-      throw covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
+      throw waits || covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
     }
     return actor;
   }
@@ -311,8 +316,12 @@ public final class ActorTable {
     return onEachShard(shard -> shard.close(reason));
   }
 
-  /** Takes the actors of a closed table out of their quotas. Looks at every actor. */
+  /**
+   * Takes the actors of a closed table out of their quotas, and lets go of them: a message that waits in a queue may
+   * refer to the table for long. Looks at every actor.
+   */
   public void uncount() {
     cells.values().forEach(cell -> cell.count(Summary.NOTHING));
+    onEachShard(shard -> { }).onComplete(quiet -> cells.clear()); // no call that runs may miss its actor
   }
 }

@@ -12,6 +12,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -101,18 +102,26 @@ public final class StoredActor {
   /** A broken actor keeps its runtime, which knows why. */
   private void pack() {
     if (runtime != null && runtime.whyEnded() == null) {
-      packed = capture();
-      summary = object.data().summary();
-      outbox = List.copyOf(object.data().outbox());
-      runtime = null;
-      object = null;
+      capture();
     }
   }
 
-  /** @throws HoldfastException if its facts could not be applied */
+  /**
+   * Packs the actor: only so does it forget the sessions that have ended.
+   *
+   * @throws HoldfastException if its facts could not be applied
+   */
   public Captured capture() {
     synchronized (replay) {
-      return withSessions(packed != null ? packed : pack(made, unpacked().capture()), replay.lives);
+      if (packed == null) {
+        packed = pack(made, unpacked().capture());
+        summary = object.data().summary();
+        outbox = List.copyOf(object.data().outbox());
+        runtime = null;
+        object = null;
+      }
+      packed = withSessions(packed, replay.lives);
+      return packed;
     }
   }
 
@@ -145,6 +154,12 @@ public final class StoredActor {
     into.replay(new StoredRecord.Kept(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(),
         packed.answers()));
     into.replay(Arrays.stream(packed.facts()).map(byte[].class::cast).toList());
+  }
+
+  /** Whether a text in its facts begins as the names of anonymous objects do. Cheaper than to decode them. */
+  static boolean mayReferToAnonymous(Captured packed) {
+    return packed != null && packed.facts() != null && Arrays.stream(packed.facts())
+        .anyMatch(fact -> new String((byte[]) fact, StandardCharsets.ISO_8859_1).contains("\"~"));
   }
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */

@@ -7,15 +7,20 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +122,19 @@ class ActorTest {
   }
 
   @Test
+  void codeThatOutlivesAFailedOperationIsNoPartOfTheNext() {
+    Promise<Void> database = Promise.promise();
+    Promise<Void> timeout = Promise.promise();
+    Promise<Void> next = Promise.promise();
+    run(actor -> Future.all(database.future().compose(stored -> actor.note("late")), timeout.future()));
+    timeout.fail("too slow");
+    run(actor -> next.future().compose(done -> actor.note("next")));
+    database.complete();
+    next.complete();
+    assertThat(notes()).containsExactly("next");
+  }
+
+  @Test
   void anActorBeginsAnewAfterItIsDeleted() {
     let(actor -> {
       actor.note("old");
@@ -132,6 +150,15 @@ class ActorTest {
   }
 
   @Test
+  void anActorThatRefersToAnAnonymousObjectIsLoadedAlsoAfterARestart() {
+    run(actor -> actor.note(new RefValue("~1", "queue", 1)));
+    steps.put("named", actor -> actor.note(new RefValue("jobs", "queue", 2)));
+    kit.actor(Script.class, "two").run("named");
+    assertThat(kit.advance(Duration.ofMinutes(1)).use().loaded()).isEqualTo(1);
+    assertThat(kit.restart().advance(Duration.ofMinutes(1)).use().loaded()).isEqualTo(1);
+  }
+
+  @Test
   void aFactoryThatFailsOrSharesItsInstanceFailsTheCall() {
     Scripted only = new Scripted(steps);
     ActorKit<Script> shared = ActorKit.of(Actors.of(Scripted.class, () -> only), Script.class, "one");
@@ -141,6 +168,56 @@ class ActorTest {
       throw new IllegalStateException("no database");
     }));
     assertThat(shared.actor().notes().cause()).isInstanceOf(Failed.class).hasMessageContaining("no database");
+  }
+
+  // ---------------------------------------------------------------- messages
+
+  @Test
+  void anOutboxThatIsFullOfMessagesToItsOwnActorEmpties() {
+    steps.put("pass on", actor -> {
+      actor.send(ObjectCall.of("jobs", "put", 1));
+      return Future.succeededFuture();
+    });
+    let(actor -> IntStream.range(0, Effects.MOST_MESSAGES)
+        .forEach(i -> actor.send(Script.class, "one", step("pass on"))));
+    assertThat(kit.advance(Duration.ofSeconds(5)).use().waiting()).isZero();
+    assertThat(kit.sent()).hasSize(2 * Effects.MOST_MESSAGES);
+  }
+
+  @Test
+  void aMessageWhoseOperationFindsNoObjectIsRefused() {
+    steps.put("ask", actor -> actor.ask(ObjectCall.of("nowhere", "size")));
+    let(actor -> actor.send(Script.class, "two", step("ask")));
+    assertThat(kit.use()).extracting(ActorUse::failed, ActorUse::waiting).containsExactly(1L, 0L);
+  }
+
+  @Test
+  void anErrorOfTheFactoryLetsARefusalWait() {
+    kit.stub("jobs", call -> {
+      throw new Unavailable("not now");
+    });
+    let(actor -> actor.send(ObjectCall.of("jobs", "put", 1)));
+    kit.restart(Actors.of(Scripted.class, () -> {
+      throw new AssertionError("no database");
+    })).stub("jobs", call -> {
+      throw new BadArguments("never");
+    }).advance(Duration.ofSeconds(1));
+    assertThat(kit.actor().notes().cause()).isInstanceOf(Failed.class);
+    assertThat(kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps))).use().failed()).isEqualTo(1);
+  }
+
+  @Test
+  void callsRunWhileTheMessagesOfAJournalLeave() {
+    List<String> targets = IntStream.range(0, 1_000).mapToObj(i -> "jobs" + i).toList();
+    targets.forEach(target -> kit.stub(target, call -> {
+      throw new Unavailable("not now");
+    }));
+    let(actor -> targets.forEach(target -> actor.send(ObjectCall.of(target, "put", 1))));
+    List<ObjectCall> taken = new ArrayList<>();
+    targets.forEach(target -> kit.stub(target, taken::add));
+    kit.stub(targets.get(0), call -> run(actor -> actor.note(taken.size())).isComplete()).restart();
+    assertThat(taken).hasSize(targets.size() - 1);
+    assertThat(((Number) notes().get(0)).intValue()).isLessThan(taken.size());
   }
 
   // ---------------------------------------------------------------- reminders
@@ -216,6 +293,33 @@ class ActorTest {
         actor -> actor.remind("two", Duration.ZERO, any.andThen(any)))
         .forEach(wrong -> assertThat(let(wrong).cause()).isInstanceOf(BadArguments.class));
     assertThat(kit.isDeleted()).isTrue();
+  }
+
+  // ---------------------------------------------------------------- versions
+
+  @Test
+  void aRecordMayPutItsItemsInAnotherOrder() {
+    record Shuffled(List<Map<String, Integer>> items) {
+      Shuffled {
+        Collections.reverse(items);
+      }
+    }
+    StateModel form = StateModel.ofActor(Shuffled.class, Shuffled.class);
+    DictValue kept = DictValue.of("items", Value.list(DictValue.of("tea", 1), DictValue.of("rice", 2)));
+    List<Object> read = new ArrayList<>();
+    form.read(1, kept, null, read::add);
+    assertThat(((Shuffled) read.get(0)).items()).containsExactly(Map.of("rice", 2), Map.of("tea", 1));
+  }
+
+  @Test
+  void aComponentThatAnItemWouldLoseIsFound() {
+    record Item(int count) {
+    }
+    record Items(List<Item> items) {
+    }
+    DictValue kept = DictValue.of("items", Value.list(DictValue.of("count", 1), DictValue.of("count", 1, "note", "x")));
+    assertThatThrownBy(() -> StateModel.ofActor(Items.class, Items.class).read(1, kept, null, state -> { }))
+        .isInstanceOf(Unavailable.class).hasMessageContaining("the component 'note'");
   }
 
   // ---------------------------------------------------------------- classes
