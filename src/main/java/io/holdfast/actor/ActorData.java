@@ -66,12 +66,14 @@ final class ActorData {
         Stream.concat(reminders.values().stream(), outbox.values().stream()));
   }
 
-  Summary summary() {
+  /** @param otherBytes of the facts that every object can have */
+  Summary summary(long otherBytes) {
     long reminderMs = NEVER;
     for (ReminderSet reminder : reminders.values()) {
       reminderMs = Math.min(reminderMs, reminder.atMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes, state == null ? 0 : state.version(), reminderMs);
+    return new Summary(stateBytes + reminderBytes + outboxBytes + otherBytes, state == null ? 0 : state.version(),
+        reminderMs);
   }
 
   /** Null if none is stored. */
@@ -81,6 +83,10 @@ final class ActorData {
 
   long stateBytes() {
     return stateBytes;
+  }
+
+  long reminderBytes() {
+    return reminderBytes;
   }
 
   /** By name. Not to be changed. */

@@ -45,6 +45,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   static final ObjectType STORED = ObjectType.of(ActorObject.class);
   private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
   private static final long LONGEST_ASK_MS = 30_000;
+  /** About what the fencing token of a lock takes. */
+  private static final int GUARD_BYTES = 64;
   private static final int LONGEST_ERROR = 500;
   /** A message may send beyond a full outbox. Otherwise two full outboxes could wait for each other for ever. */
   private static final int OUTBOXES_FOR_MESSAGES = 2;
@@ -66,6 +68,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   ActorData data() {
     return data;
+  }
+
+  ActorData.Summary summary() {
+    return data.summary((long) GUARD_BYTES * guards());
   }
 
   // ---------------------------------------------------------------- an operation runs

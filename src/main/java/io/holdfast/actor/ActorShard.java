@@ -91,11 +91,14 @@ final class ActorShard {
     actor.meter().called(call.operation());
     if ((++calls & TIMED_OF - 1) != 0) {
       actor.runtime.call(call);
-      return;
+    } else {
+      long began = System.nanoTime();
+      actor.runtime.call(call);
+      actor.meter().timed(call.operation(), System.nanoTime() - began);
     }
-    long began = System.nanoTime();
-    actor.runtime.call(call);
-    actor.meter().timed(call.operation(), System.nanoTime() - began);
+    if (call.guard() != null) { // its token may be all that the actor has
+      actor.runtime.inKeptTurn(actor::changed);
+    }
   }
 
   private void requireAllowed(Call call, LoadedActor actor) {
@@ -120,6 +123,7 @@ final class ActorShard {
         throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
             + "cluster have; 'holdfast cluster status' lists them");
       }
+      actor.requireRoom(() -> !actor.cell.exists());
       actor.store();
     }
   }

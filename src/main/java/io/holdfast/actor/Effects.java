@@ -27,6 +27,7 @@ final class Effects {
   static final int MOST_MESSAGES = 10_000;
   static final int MOST_OUTBOX_BYTES = 16 << 20;
   static final int MOST_REMINDERS = 1_000;
+  private static final int MOST_REMINDER_BYTES = 16 << 20;
   /** Of a message or a reminder, as JSON. */
   static final int MOST_CALL_BYTES = 1 << 20;
   private static final int LONGEST_REMINDER_NAME = 200;
@@ -162,19 +163,22 @@ final class Effects {
       facts.add(new StateSet(form.version(), form.requireStorable(after).parts()));
     }
     int count = isDeleted ? 0 : data.reminders().size();
+    long bytes = isDeleted ? 0 : data.reminderBytes();
     for (Map.Entry<String, ReminderSet> changed : reminders.entrySet()) {
-      boolean wasThere = stored(changed.getKey()) != null;
+      ReminderSet earlier = stored(changed.getKey());
+      bytes += ActorData.weigh(changed.getValue()) - ActorData.weigh(earlier);
       if (changed.getValue() != null) {
         facts.add(changed.getValue());
-        count += wasThere ? 0 : 1;
-      } else if (wasThere) {
+        count += earlier == null ? 1 : 0;
+      } else if (earlier != null) {
         facts.add(new ReminderEnded(changed.getKey()));
         count--;
       }
     }
-    if (count > MOST_REMINDERS) {
-      throw new TooLarge("an actor has at most " + MOST_REMINDERS + " reminders, not " + count
-          + "; cancel some, or keep the times in the state and set one reminder for the earliest");
+    if (count > MOST_REMINDERS || bytes > MOST_REMINDER_BYTES) {
+      throw new TooLarge("an actor has at most " + MOST_REMINDERS + " reminders of " + MOST_REMINDER_BYTES + " bytes "
+          + "together, not " + count + " of " + bytes + "; cancel some, or keep the times in the state and set one "
+          + "reminder for the earliest");
     }
     facts.addAll(messages);
     return facts;
@@ -207,7 +211,7 @@ final class Effects {
 
   /** Whether these facts make the actor larger. */
   boolean grows(List<ActorFact> facts) {
-    long more = isDeleted ? -data.summary().bytes() + data.outboxBytes() : 0;
+    long more = isDeleted ? -data.stateBytes() - data.reminderBytes() : 0;
     for (ActorFact fact : facts) {
       if (fact instanceof StateSet) {
         more += ActorData.weigh(fact) - (isDeleted ? 0 : data.stateBytes());

@@ -137,7 +137,7 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   void changed() {
-    cell.count(object.data().summary());
+    cell.count(object.summary());
     cell.shard.planReminder(cell);
   }
 

@@ -115,7 +115,7 @@ public final class StoredActor {
     synchronized (replay) {
       if (packed == null) {
         packed = pack(made, unpacked().capture());
-        summary = object.data().summary();
+        summary = object.summary();
         outbox = List.copyOf(object.data().outbox());
         runtime = null;
         object = null;

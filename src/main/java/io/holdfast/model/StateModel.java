@@ -7,14 +7,11 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +29,7 @@ public final class StateModel {
 
   private final Class<?> type;
   private final long version;
+  private final Class<?> recordClass;
   private final RecordShape shape;
   private final boolean upgrades;
 
@@ -42,6 +40,7 @@ public final class StateModel {
     }
     this.type = type;
     this.version = version;
+    recordClass = record;
     shape = shapeOf(record);
     upgrades = Arrays.stream(type.getMethods())
         .anyMatch(method -> isUpgrade(method) && method.getDeclaringClass() != StateForm.class);
@@ -235,47 +234,17 @@ public final class StateModel {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
-      Object state = shape.toJava(parts);
-      requireKnown(parts, shape.toValue(state));
-      return state;
+      UnknownComponents.first(parts, recordClass).ifPresent(name -> {
+        throw new IllegalStateException("its record does not have the component " + name + "; run the class that has "
+            + "it, or raise @StateVersion and implement upgrade()");
+      });
+      return shape.toJava(parts);
     }
     Object state = upgrade.convert(keptVersion, plain(parts));
     if (state == null) {
       throw new IllegalStateException("upgrade() returned null; return the converted state");
     }
     return state;
-  }
-
-  /** A component that a record does not have would be lost silently with the next change. An empty one is no loss. */
-  private static void requireKnown(Value kept, Value read) {
-    if (!kept.equals(read)) {
-      requireKnown(List.of(kept), List.of(read));
-    }
-  }
-
-  /** The items of a list are compared all together, because a record or a set may give them in another order. */
-  private static void requireKnown(List<Value> kept, List<Value> read) {
-    Map<Value, List<Value>> known = partsOf(read, new HashMap<>());
-    partsOf(kept, new LinkedHashMap<>()).forEach((name, parts) -> {
-      if (known.containsKey(name)) {
-        requireKnown(parts, known.get(name));
-      } else if (parts.stream().anyMatch(part -> part != NoneValue.NONE)) {
-        throw new IllegalStateException("its record does not have the component " + name + "; run the class that "
-            + "has it, or raise @StateVersion and implement upgrade()");
-      }
-    });
-  }
-
-  /** Adds the entries of these dicts, and of those in these lists. */
-  private static Map<Value, List<Value>> partsOf(List<Value> values, Map<Value, List<Value>> byName) {
-    for (Value value : values) {
-      if (value instanceof DictValue dict) {
-        dict.entries().forEach((name, part) -> byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(part));
-      } else if (value instanceof ListValue list) {
-        partsOf(list.items(), byName);
-      }
-    }
-    return byName;
   }
 
   private static Map<String, Object> plain(DictValue parts) {

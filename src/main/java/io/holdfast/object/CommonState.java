@@ -64,6 +64,10 @@ final class CommonState {
     } // Expired ends the object, and with it this
   }
 
+  int guards() {
+    return tokens == null ? 0 : tokens.size();
+  }
+
   /** When it ends by itself; null when it does not. */
   ExpirySet expiry() {
     return expiry;

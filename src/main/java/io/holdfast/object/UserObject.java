@@ -39,6 +39,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return turn().current();
   }
 
+  /** Of how many locks the object remembers a fencing token. */
+  protected final int guards() {
+    return turn().live().common.guards();
+  }
+
   /** @throws Unavailable if {@link #commit} would refuse the fact, because other hosts could not read it */
   protected final void requireReadable(F fact) {
     turn().live().requireReadable(fact);

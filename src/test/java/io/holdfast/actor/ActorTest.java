@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -285,6 +286,9 @@ class ActorTest {
     Consumer<Script> any = step("none");
     assertThat(let(actor -> IntStream.rangeClosed(0, Effects.MOST_REMINDERS)
         .forEach(i -> actor.remind("r" + i, Duration.ofDays(1), any))).cause()).isInstanceOf(TooLarge.class);
+    Consumer<Script> large = step("x".repeat(1_000_000));
+    assertThat(let(actor -> IntStream.range(0, 17).forEach(i -> actor.remind("r" + i, Duration.ofDays(1), large)))
+        .cause()).isInstanceOf(TooLarge.class).hasMessageContaining("bytes");
     Stream.<Consumer<Scripted>>of(actor -> actor.remind("", Duration.ZERO, any),
         actor -> actor.remind("x".repeat(201), Duration.ZERO, any),
         actor -> actor.remind("late", Duration.ofDays(365_000), any),
@@ -298,17 +302,35 @@ class ActorTest {
   // ---------------------------------------------------------------- versions
 
   @Test
-  void aRecordMayPutItsItemsInAnotherOrder() {
+  void aRecordMayRemoveAndReorderItsItems() {
     record Shuffled(List<Map<String, Integer>> items) {
       Shuffled {
         Collections.reverse(items);
+        items.forEach(item -> item.remove("expired"));
       }
     }
     StateModel form = StateModel.ofActor(Shuffled.class, Shuffled.class);
-    DictValue kept = DictValue.of("items", Value.list(DictValue.of("tea", 1), DictValue.of("rice", 2)));
+    DictValue kept = DictValue.of("items", Value.list(DictValue.of("tea", 1), DictValue.of("rice", 2, "expired", 3)));
     List<Object> read = new ArrayList<>();
     form.read(1, kept, null, read::add);
     assertThat(((Shuffled) read.get(0)).items()).containsExactly(Map.of("rice", 2), Map.of("tea", 1));
+  }
+
+  sealed interface Payment permits Card {
+  }
+
+  record Card(String number) implements Payment {
+  }
+
+  @Test
+  void aComponentIsFoundInMapsOptionalsAndSealedInterfaces() {
+    record Payments(Optional<Map<String, Payment>> byDay) {
+    }
+    StateModel form = StateModel.ofActor(Payments.class, Payments.class);
+    Consumer<Value> readWithOwner = owner -> form.read(1, DictValue.of("by_day", DictValue.of("monday",
+        DictValue.of("type", "card", "number", "1", "owner", owner))), null, state -> { });
+    readWithOwner.accept(Value.none());
+    assertThatThrownBy(() -> readWithOwner.accept(Value.of("ann"))).hasMessageContaining("the component 'owner'");
   }
 
   @Test

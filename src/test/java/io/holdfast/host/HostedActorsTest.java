@@ -16,6 +16,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
@@ -289,6 +290,18 @@ class HostedActorsTest {
     host.setLimits(new HostOptions().setMaxObjects(host.size()));
     assertThatThrownBy(() -> await(cart("4").add("tea", 1))).hasMessageContaining("limits.objects");
     assertThatThrownBy(() -> kept.make("queue", "one more")).hasMessageContaining("limits.objects");
+  }
+
+  @Test
+  void aFencingTokenKeepsItsActorAndCountsForItsQuota() {
+    host.setLimits(new HostOptions().setQuotas(List.of(Quota.ofNames("cart/*").setObjects(1))));
+    await(objects.guarded(cart("1"), "door", 7).items());
+    kept.eventually("the actor counts", () -> host.size() == 1);
+    assertThatThrownBy(() -> await(objects.guarded(cart("2"), "door", 7).items())).isInstanceOf(TooLarge.class);
+    stop();
+    start();
+    assertThat(names()).containsExactly("cart/1");
+    assertThatThrownBy(() -> await(objects.guarded(cart("1"), "door", 6).add("tea", 1))).isInstanceOf(StaleToken.class);
   }
 
   @Test
