@@ -12,6 +12,8 @@ final class Addresses {
   /** Registering here watches the object whose name follows. */
   static final String WATCH = "holdfast.watch.";
   static final String OBJECTS = "holdfast.objects";
+  /** Sessions of the event bus; each is renewed at this address, a dot and the id of its host. */
+  static final String SESSIONS = "holdfast.sessions";
   static final String OBJECT = ObjectVerticle.ADDRESS_PREFIX;
 
   private Addresses() {

@@ -11,6 +11,7 @@ import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -19,21 +20,31 @@ import java.util.Arrays;
 
 /** Calls as plain JSON messages on the event bus: what a verticle without any Holdfast class would send. */
 final class BusPath implements CallPath {
-  private static final long LONGEST_MS = 60_000;
+  static final long LONGEST_MS = 60_000;
 
-  private final Vertx vertx;
+  /** A way to the event bus. */
+  interface Bus {
+    /** The body of the reply, or a {@link ReplyException}. */
+    Future<JsonObject> request(String address, JsonObject body);
+  }
+
+  private final Bus bus;
   private final JsonObject session;
   private Future<Void> closed;
 
-  private BusPath(Vertx vertx, JsonObject session) {
-    this.vertx = vertx;
+  private BusPath(Bus bus, JsonObject session) {
+    this.bus = bus;
     this.session = session;
   }
 
   static Future<CallPath> open(Vertx vertx) {
-    return vertx.eventBus().<JsonObject>request("holdfast.sessions",
-        new JsonObject().put("op", "open").put("lease", 60_000))
-        .map(reply -> new BusPath(vertx, reply.body()));
+    return open((address, body) -> vertx.eventBus()
+        .<JsonObject>request(address, body, new DeliveryOptions().setSendTimeout(LONGEST_MS)).map(Message::body));
+  }
+
+  static Future<CallPath> open(Bus bus) {
+    return bus.request("holdfast.sessions", new JsonObject().put("op", "open").put("lease", 60_000))
+        .map(session -> new BusPath(bus, session));
   }
 
   @Override
@@ -66,11 +77,10 @@ final class BusPath implements CallPath {
       body.put("timeout", call.deadlineMs() - nowMs());
     }
     String name = call.target().name();
-    DeliveryOptions options = new DeliveryOptions().setSendTimeout(LONGEST_MS);
-    call.onCancel(() -> vertx.eventBus().request("holdfast.object." + name, new JsonObject().put("op", "cancel")
+    call.onCancel(() -> bus.request("holdfast.object." + name, new JsonObject().put("op", "cancel")
         .put("args", new JsonObject().put("call", call.caller().callId())).put("session", session())));
-    vertx.eventBus().<JsonObject>request(name.isEmpty() ? "holdfast.objects" : "holdfast.object." + name, body, options)
-        .onSuccess(reply -> call.succeed(ValueJson.fromText(Json.encode(reply.body().getValue("result")))))
+    bus.request(name.isEmpty() ? "holdfast.objects" : "holdfast.object." + name, body)
+        .onSuccess(reply -> call.succeed(ValueJson.fromText(Json.encode(reply.getValue("result")))))
         .onFailure(failure -> call.fail(failure(failure, call.target())));
   }
 
@@ -114,7 +124,7 @@ final class BusPath implements CallPath {
   @Override
   public Future<Void> close() {
     if (closed == null) {
-      closed = vertx.eventBus().request(session.getString("address"), new JsonObject().put("op", "close")
+      closed = bus.request(session.getString("address"), new JsonObject().put("op", "close")
           .put("session", session()).put("secret", session.getString("secret"))).<Void>mapEmpty()
           .recover(e -> failure(e, CallTarget.of("")) instanceof HoldfastException.Denied
               ? Future.succeededFuture() : Future.failedFuture(e)); // a case has ended the session

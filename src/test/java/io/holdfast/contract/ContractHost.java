@@ -77,6 +77,10 @@ abstract class ContractHost {
     return vertx;
   }
 
+  Host host() {
+    return host;
+  }
+
   int bridgePort() {
     return bridge.port();
   }

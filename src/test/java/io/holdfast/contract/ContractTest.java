@@ -1,5 +1,7 @@
 package io.holdfast.contract;
 
+import io.holdfast.bridge.VertxBridge;
+import io.vertx.core.net.NetClient;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,5 +21,17 @@ class ContractTest extends ContractHost {
     return byFile.entrySet().stream().map(file -> DynamicContainer.dynamicContainer(file.getKey(),
         file.getValue().stream().flatMap(each -> entrancesOf(each).map(entrance ->
             DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () -> run(each, entrance))))));
+  }
+
+  /** It does not tell the host of a lost connection, so the cases that lose one are left out. */
+  @TestFactory
+  Stream<DynamicTest> theCasesHoldThroughTheBridgeOfVertx() {
+    int port = await(VertxBridge.start(host(), 0)).port();
+    NetClient client = vertx().createNetClient();
+    BusPath.Bus bus = await(client.connect(port, "127.0.0.1").map(VertxBridgeConnection::new));
+    return ContractCase.all().stream().filter(each -> each.lostClients().isEmpty())
+        .map(each -> DynamicTest.dynamicTest(each.toString(),
+            () -> CaseRun.of(each, "VERTX_BRIDGE", () -> await(BusPath.open(bus)), false)))
+        .onClose(() -> await(client.close()));
   }
 }
