@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Programs in other languages, in processes of their own. Skipped, saying so, where their language is not installed.
@@ -57,9 +58,8 @@ class ThirdPartyClientsIT extends BridgeHost {
     return HexFormat.of().formatHex(RawClient.KEY);
   }
 
-  @LongTest
-  @Test
-  void thePublishedPythonClientWorks() {
+  /** The environment in which Python finds the published client. */
+  private static Map<String, String> withPythonClient() {
     File packages = new File("target/third-party/python");
     if (run(Map.of(), "python3", "--version").code() != 0) {
       abort("python3 is not installed");
@@ -71,8 +71,39 @@ class ThirdPartyClientsIT extends BridgeHost {
         abort(PYTHON_PACKAGE + " cannot be installed: " + installed.output());
       }
     }
-    Ended ended = run(Map.of("PYTHONPATH", packages.getPath()), "python3", "src/test/python/stock_client.py", port(),
-        key());
+    return Map.of("PYTHONPATH", packages.getPath(), "PYTHONWARNINGS", "ignore::DeprecationWarning");
+  }
+
+  /** The program that a page shows for the published client. */
+  private static String programOf(String page) throws IOException {
+    String fence = "```python vertx-eventbus-client\n";
+    String text = Files.readString(Path.of(page), StandardCharsets.UTF_8);
+    assertThat(text).containsOnlyOnce(fence);
+    int begin = text.indexOf(fence) + fence.length();
+    return text.substring(begin, text.indexOf("```", begin));
+  }
+
+  @LongTest
+  @Test
+  void theHandshakeOfThePageLetsThePublishedPythonClientIn(@TempDir Path directory) throws IOException {
+    Path key = Files.write(directory.resolve("authkey"), RawClient.KEY);
+    assertThat(run(withPythonClient(), "python3", "-c", programOf("docs/bridge-protocol.md"), port(), key.toString()))
+        .isEqualTo(new Ended(0, "1\n"));
+  }
+
+  @LongTest
+  @Test
+  void thePublishedPythonClientNeedsNoHandshakeAtTheBridgeOfVertx() throws IOException {
+    VertxBridge started = await(VertxBridge.start(host(), 0));
+    closing(() -> await(started.close()));
+    assertThat(run(withPythonClient(), "python3", "-c", programOf("docs/event-bus.md"),
+        Integer.toString(started.port()))).isEqualTo(new Ended(0, "1\n"));
+  }
+
+  @LongTest
+  @Test
+  void thePublishedPythonClientWorks() {
+    Ended ended = run(withPythonClient(), "python3", "src/test/python/stock_client.py", port(), key());
     assertThat(ended.output()).endsWith("OK\n");
     assertThat(ended.code()).isZero();
   }
