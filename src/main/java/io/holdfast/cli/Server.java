@@ -172,8 +172,10 @@ final class Server {
           vertx = opened;
           return vertx.deployVerticle(actors); // first, so that no call finds the host without them
         })
-        .compose(deployed -> {
-          Future<Host> starting = Host.start(vertx, hostOptions()).recover(failure -> Future.failedFuture(
+        // On an event loop, the host would be made later, and HTTP would not find it.
+        .compose(deployed -> vertx.executeBlocking(() -> Host.start(vertx, hostOptions()), false))
+        .compose(begun -> {
+          Future<Host> starting = begun.recover(failure -> Future.failedFuture(
               failure instanceof BadJournal
                   ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure));
           cluster.ifPresent(joined -> vertx.setTimer(TELL_AFTER_MS, timer -> tellAwaited(joined, starting, "")));
