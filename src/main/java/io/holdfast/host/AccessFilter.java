@@ -151,7 +151,7 @@ final class AccessFilter {
       return;
     }
     host.find(name).onSuccess(found -> passIfAllowed(call, user, operations, found.type(),
-        host.model(found.type()), found.incarnation(), next))
+        host.model(found), found.incarnation(), next))
         .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
   }
 

@@ -427,9 +427,10 @@ public final class Host implements Shareable {
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
   @ApiStatus.Internal
-  public Optional<TypeModel> operationsOf(String object, String type) {
+  public Optional<TypeModel> operationsOf(String object, String type, long incarnation) {
     ObjectVerticle running = objects.running(object);
-    return Optional.ofNullable(running != null ? running.runtime().type().model() : service.model(type));
+    return Optional.ofNullable(running != null ? running.runtime().type().model()
+        : service.model(new HostOperations.Created(object, type, incarnation, false)));
   }
 
   /**

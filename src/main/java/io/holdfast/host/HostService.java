@@ -115,6 +115,11 @@ final class HostService implements HostOperations {
     return known == null ? actors.classes().model(type) : known.model();
   }
 
+  /** The same of an object that was found. A type of actors may have the name of another type. */
+  TypeModel model(Created found) {
+    return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type()) : model(found.type());
+  }
+
   /** As {@link KnownTypes#callsIn}. */
   List<ObjectCall> callsIn(Call call) {
     return types.callsIn(call);

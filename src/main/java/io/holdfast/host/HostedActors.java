@@ -218,7 +218,7 @@ final class HostedActors implements ActorHost {
   public Future<Value> read(CallData question) {
     return service.find(question.target().name()).compose(found -> {
       ObjectVerticle running = objects.running(found.name());
-      TypeModel model = running != null ? running.runtime().type().model() : service.model(found.type());
+      TypeModel model = running != null ? running.runtime().type().model() : service.model(found);
       OperationModel operation = ObjectOperations.MODEL.find(question.operation());
       operation = operation != null || model == null ? operation : model.operation(question.operation());
       if (operation == null || !operation.reads()) {

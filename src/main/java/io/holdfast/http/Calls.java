@@ -15,6 +15,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameJson;
@@ -134,7 +135,8 @@ final class Calls {
     call(request, "", "find", Arguments.positional(Value.of(name))).answer().onSuccess(found -> {
       String type = Handshake.text((DictValue) found, "type");
       List<Value> operations = new ArrayList<>();
-      Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
+      long incarnation = ((IntValue) ((DictValue) found).get("incarnation")).value();
+      Stream.concat(host.operationsOf(name, type, incarnation).stream(), Stream.of(ObjectOperations.MODEL))
           .flatMap(model -> model.operations().stream()).forEach(operation -> operations.add(DictValue.of(
               "name", operation.name(), "doc", operation.doc(), "reads", operation.reads(),
               "may", known.who().may(name, type, operation.name(), operation.reads()),
@@ -142,7 +144,7 @@ final class Calls {
                   "name", parameter.name(), "expects", parameter.expects(),
                   "required", parameter.absent() == null)).toList()))));
       HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type,
-          "incarnation", ((DictValue) found).get("incarnation"), "operations", Value.list(operations)));
+          "incarnation", incarnation, "operations", Value.list(operations)));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
   }
 
