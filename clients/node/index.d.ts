@@ -56,6 +56,8 @@ export interface Holdfast extends Types {
    */
   object<T = HostedObject>(type: string, name: string, options?: object): T & SharedObject;
   object<T = HostedObject>(type: string, options?: object): T & SharedObject;
+  /** The actor of this type and key. Its first call makes it. T has its operations, which return promises. */
+  actor<T = HostedObject>(type: string, key: string | Integer): T & SharedObject;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
@@ -124,7 +126,8 @@ export interface SharedObject {
   /**
    * The changes of the object, from this one on. The first is its present state, unless `from` is the number of a
    * change that the host still has. Skips and repeats nothing when the connection breaks. If the object was gone after
-   * an interruption, a proxy by name goes on at the next one, and tells its incarnation and state.
+   * an interruption, a proxy by name goes on at the next one, and tells its incarnation and state. So does the
+   * proxy of an actor that was removed.
    */
   watch(from?: number): AsyncGenerator<Change, never>;
 }

@@ -2,6 +2,7 @@
 const { readFile } = require('node:fs/promises');
 const net = require('node:net');
 const { inspect } = require('node:util');
+const { actorName } = require('./actor-names.js');
 const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { Session } = require('./session.js');
@@ -95,9 +96,20 @@ class Holdfast {
       { isByName }));
   }
 
+  /** The actor of this type and key. Its first call makes it. */
+  actor(type, key) {
+    return this.#actor(new Reference(actorName(type, key), type, 0));
+  }
+
+  /** Its reference has no incarnation, because it means the name. Its type may be named as a built-in one is. */
+  #actor(reference) {
+    return new HostedObject(new Caller(this.#session), new Target(undefined, { reference }));
+  }
+
   /** The object that has this name, and later the next one. */
   async find(name) {
     const reference = referenceTo(await this.host.find(name));
+    if (reference.incarnation === 0) return this.#actor(reference);
     const { type } = reference;
     return this.#proxy(type, new Target(async () => {
       const next = referenceTo(await this.host.find(name));

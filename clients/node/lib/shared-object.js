@@ -1,7 +1,7 @@
 'use strict';
 const { inspect } = require('node:util');
 const { HoldfastError, cameLate, errors } = require('./errors.js');
-const { encode } = require('./values.js');
+const { Reference, encode } = require('./values.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -290,20 +290,27 @@ class SharedObject {
   /**
    * The changes of the object from this one on: {number, fact, parts}. It begins with {number, state} if `from` is 0 or
    * no longer kept: the facts that lead to the state after that number. If the object was gone after an interruption,
-   * it goes on at the next one of the name, with {number, state, incarnation}.
+   * it goes on at the next one of the name, with {number, state, incarnation}. So it does at an actor that was removed.
    */
   async* watch(from = 0) {
     let isNext = false;
+    let life; // of an actor: its reference has no incarnation, but the numbers of facts belong to one
     for (let next = from; ;) {
       let answer;
       try {
-        answer = await this[CALL](COMMON.facts, [next, MOST_FACTS, WATCH_MS]);
+        answer = await this.#caller.call(life ?? this.#target, COMMON.facts, [next, MOST_FACTS, WATCH_MS]);
       } catch (error) {
         if (error instanceof errors.Unknown) continue; // the session was lost, and reading again does no harm
-        if (!this.#target.isByName || !cameLate(error)) throw error;
+        const goesOn = life ? error instanceof errors.ObjectGone : this.#target.isByName && cameLate(error);
+        if (!goesOn) throw error;
+        life = undefined;
         next = 0;
         isNext = true;
         continue;
+      }
+      const at = this.#target.reference;
+      if (at?.incarnation === 0) {
+        life ??= new Target(undefined, { reference: new Reference(at.name, at.type, answer.incarnation) });
       }
       if (answer.gap) yield isNext ? { ...answer.gap, incarnation: answer.incarnation } : answer.gap;
       isNext = false;

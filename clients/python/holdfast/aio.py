@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, List, Optional,
 
 from ._aio_objects import Objects
 from ._aio_operations import HostOperations
+from .actor_names import Key, actor_at, proxy_type
 from .aio_connection import Connection
 from .aio_holds import Held
 from .aio_pipelines import Answer, Pipeline
-from .aio_proxies import Namespace, classes
+from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
 from .calls import batch, guarded, watch, within
 from .errors import Denied, HoldfastError
@@ -115,10 +116,14 @@ class Manager(Registry, _Objects):
     async def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
         made = await self.host.find(name)
-        proxy = classes.get(made["type"], classes[""])(self._line, None)
-        proxy._found((Reference(made["type"], made["name"], made["incarnation"]), None,
-                      Asked("", {}, None, self._line.session.begun)))
+        at = Reference(made["type"], made["name"], made["incarnation"])
+        proxy = classes.get(proxy_type(at), classes[""])(self._line, None)
+        proxy._found((at, None, Asked("", {}, None, self._line.session.begun)))
         return proxy
+
+    def actor(self, type: str, key: Key) -> Remote:
+        """The actor of this type and key: `await m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
+        return Remote(self._line, actor_at(type, key))
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> "Pool":

@@ -5,6 +5,7 @@ import time
 from collections import deque
 from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
 
+from .actor_names import proxy_type
 from .aio_proxies import classes
 from .aio_proxy import pinned
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
@@ -94,7 +95,7 @@ class Connection:
         self.connecting: Optional["asyncio.Task[None]"] = None
 
     def _proxy(self, at: Reference) -> Any:
-        return pinned(classes.get(at.type, classes[""])(self, at))
+        return pinned(classes.get(proxy_type(at), classes[""])(self, at))
 
     def at(self, addresses: Tuple[Address, ...], key: bytes) -> None:
         """Says where the host is, if that was not known before."""

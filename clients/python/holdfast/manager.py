@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
 
 from ._operations import HostOperations
+from .actor_names import Key, actor_at
 from .calls import guarded
 from .errors import BadArguments, Denied
 from .keys import given_key, trimmed
@@ -10,6 +11,7 @@ from .locks import WORKERS, acting_barrier
 from .objects import Objects
 from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of, prefix_of
+from .proxies import Remote
 from .proxy import HOST, Asked, Life, Proxy, classes, connected, named, proxy_of
 from .sync import Connection
 from .together import Together
@@ -101,6 +103,8 @@ class Registry:
                 cls._asks_workers = True  # every worker offers Barrier, for those with an action
                 cls._named = type("Named", (cls._named,), {typeid: _workers_first(cls._named, typeid)})
                 setattr(cls, typeid, _workers_first(cls, typeid))
+            elif create_method and typeid == "actor":  # the program means a class or an object of its own
+                setattr(cls, typeid, lambda self, /, *args, **named: self._hosted(typeid, args, named))
             return  # such a name is looked for when it is called
         from multiprocessing.managers import SyncManager
         if "_office" not in vars(cls):
@@ -186,6 +190,10 @@ class Manager(Registry, _Objects):
     def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
         return _found(self._line, name)
+
+    def actor(self, type: str, key: Key) -> Remote:
+        """The actor of this type and key: `m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
+        return Remote(self._line, actor_at(type, key))
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> Any:

@@ -7,6 +7,7 @@ from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as Li
 
 from . import _operations as operations, natives
 from .arguments import entries_of, items_of, value_of
+from .errors import NoSuchOperation
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .proxy import Proxy, classes
 from .times import in_ms, wait_of
@@ -414,7 +415,10 @@ class Remote(Proxy):
         return self._call("__next__")
 
     def __str__(self) -> str:
-        return self._call("__str__")
+        try:
+            return self._call("__str__")
+        except NoSuchOperation:  # a class of Java
+            return super().__str__()
 
 
 class _Method:

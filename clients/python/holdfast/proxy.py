@@ -6,6 +6,7 @@ import threading
 import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
+from .actor_names import proxy_type
 from .errors import HoldfastError, NoSuchObject, ObjectGone
 from .protocol import INCARNATION, Settings, prefix_of
 from .values import Opener, Reference, encoded
@@ -196,7 +197,7 @@ def found(line: Any, op: str, *args: Any) -> Dict[str, Any]:
 
 def proxy_of(line: Any, at: Reference, life: Optional[Life] = None) -> Proxy:
     """The proxy for an object of any type."""
-    return classes.get(at.type, classes[""])(line, at, life)
+    return classes.get(proxy_type(at), classes[""])(line, at, life)
 
 
 def named(line: Any, at: Reference, asked: Asked) -> Proxy:

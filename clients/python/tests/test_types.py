@@ -34,6 +34,7 @@ m = holdfast.Manager("127.0.0.1:7870", "key")
 fill(m.Queue(), m.dict(), m.Event(), m.list(), m.set(), m.Lock(), m.Semaphore(), m.Condition(), m.Barrier(1))
 with m.named("lock").Lock().lease(60) as held:
     print(held.token)
+count: int = holdfast.within(m.actor("cart", 42), 1).add("tea", count=2)
 '''
 # What the examples of a guide take for granted.
 GIVEN = {

@@ -44,6 +44,14 @@ await bob.fly();
 const anybody = await holdfast.find('ann');
 await anybody.fly(await bob.reference());
 
+const cart = holdfast.actor<{ add(sku: string, count: number): Promise<number> }>('cart', 42);
+(await cart.with({ timeout: 500 }).add('tea', 2)).toFixed();
+// @ts-expect-error: a count is a number
+await cart.add('tea', 'two');
+// @ts-expect-error: an actor has a key
+holdfast.actor('cart');
+await holdfast.actor('cart', '42').items();
+
 for await (const change of stock.watch()) {
   if ('state' in change) change.state?.length.toFixed();
   else change.fact.trim();

@@ -1,0 +1,32 @@
+"""The name of an actor is TYPE/KEY. clients/contract/README.md has the rule."""
+import re
+from typing import Union
+
+from .values import Reference
+
+Key = Union[str, int]
+
+# A fixed list and no categories of Unicode, because those grow: a key has the same name in every client and version.
+_ESCAPED = re.compile(
+    r"""[%*\\'"\x00-\x1F\x7F-\xA0\xAD\u0600-\u0605\u061C\u06DD\u070F\u0890\u0891\u08E2\u1680\u180E\u2000-\u200B"""
+    r"\u200E\u200F\u2028-\u202F\u205F-\u206F\u3000\uFEFF\uFFF9-\uFFFB\U000110BD\U000110CD\U00013430-\U0001343F"
+    r"\U0001BCA0-\U0001BCA3\U0001D173-\U0001D17A\U000E0001\U000E0020-\U000E007F]")
+
+
+def actor_at(type: str, key: Key) -> Reference:
+    """The reference to an actor. It has no incarnation, because it means the name."""
+    if not isinstance(type, str) or not type or "/" in type:
+        raise TypeError("the type of an actor is text without a slash, such as 'cart', not %r" % (type,))
+    if isinstance(key, bool) or not isinstance(key, (str, int)):
+        raise TypeError("the key of an actor is text or a whole number, not %s; pass str(key)" % key.__class__.__name__)
+    text = key if isinstance(key, str) else "%d" % key
+    return Reference(type, type + "/" + _ESCAPED.sub(_in_bytes, text), 0)
+
+
+def proxy_type(at: Reference) -> str:
+    """The type that decides the class of a proxy. Empty for an actor, whose type may be named as a built-in one is."""
+    return "" if not at.incarnation and at.name.startswith(at.type + "/") else at.type
+
+
+def _in_bytes(found: "re.Match[str]") -> str:
+    return "".join("%%%02X" % byte for byte in found.group().encode())
