@@ -42,6 +42,7 @@ import java.util.Set;
  * <p>A watch that was asked for by name, or with a proxy that was, may find after an interruption that the object is
  * gone, for example because its host was restarted without a journal. Then it goes on at the next object of the name:
  * {@link #incarnation} changes, and the next event is a {@link Gap} with the new object's state.
+ * A watch of an actor does the same when that was dropped, or was deleted and then removed.
  *
  * <p>Handlers run on the context on which the watch was made; if there was none, on an event loop. The methods may be
  * called from any thread.
@@ -192,7 +193,8 @@ public final class Watch implements ReadStream<WatchEvent> {
       find();
       return;
     }
-    CallTarget asked = target;
+    // The reference to an actor has no incarnation, but the numbers of facts belong to one.
+    CallTarget asked = isOfActor() && next != 0 ? new CallTarget(target.name(), incarnation) : target;
     Promise<Object> promise = context.promise();
     Call call = calls.newCall(asked, "facts", Arguments.positional(Value.of(next),
         Value.of(Math.min(demand, MOST_AT_A_TIME)), Value.of(WAIT_MS)), promise);
@@ -208,6 +210,10 @@ public final class Watch implements ReadStream<WatchEvent> {
       }
     });
     calls.send(call);
+  }
+
+  private boolean isOfActor() {
+    return target.incarnation() == CallTarget.ANY;
   }
 
   private void find() {
@@ -275,7 +281,10 @@ public final class Watch implements ReadStream<WatchEvent> {
   // ---------------------------------------------------------------- ends
 
   private void failed(Throwable failure, CallTarget asked) {
-    if (failure instanceof ObjectGone gone && object.isByName() && Reference.cameLate(gone)) {
+    if (failure instanceof ObjectGone && isOfActor() && asked.incarnation() != CallTarget.ANY) {
+      next = 0;
+      tell();
+    } else if (failure instanceof ObjectGone gone && object.isByName() && Reference.cameLate(gone)) {
       object.renew(asked);
       target = null;
       next = 0;
