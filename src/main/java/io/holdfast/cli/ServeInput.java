@@ -232,14 +232,30 @@ final class ServeInput {
 
   /** The type of one object is checked when that is made: a worker or another host of the cluster may have it. */
   private void requireTypesOfTemplates() {
-    declared.keySet().stream().filter(declaration -> !declaration.isOneObject() && typeOf(declaration).isEmpty())
-        .forEach(declaration -> problems.add(unknownType(declaration, "")));
+    List<String> ofActors = actors.types();
+    for (Declaration declaration : declared.keySet()) {
+      if (typeOf(declaration).isEmpty() && ofActors.contains(declaration.kind())) {
+        attempt(() -> requireKey(declaration));
+      } else if (typeOf(declaration).isEmpty() && !declaration.isOneObject()) {
+        problems.add(unknownType(declaration, ofActors.isEmpty() ? "" : ", and the actors "
+            + String.join(", ", ofActors)));
+      }
+    }
+  }
+
+  private static void requireKey(Declaration declaration) {
+    String type = declaration.kind();
+    if (declaration.template(type).parameters().isEmpty() || !declaration.options().entries().isEmpty()) {
+      throw declaration.refused(type + " is a type of actors, which have a key and no options; declare 'get_" + type
+          + "({0})=" + type + "', or nothing: their first call makes them");
+    }
   }
 
   /** No worker can attach to a host before it has made its objects. So only a cluster may have more types by then. */
   private void requireTypesOfObjects() {
     for (Declaration declaration : declared.keySet()) {
-      if (!declaration.isOneObject() || typeOf(declaration).isPresent()) {
+      if (!declaration.isOneObject() || typeOf(declaration).isPresent()
+          || actors.types().contains(declaration.kind())) {
         continue;
       }
       if (settings.text(Setting.CLUSTER) == null) {

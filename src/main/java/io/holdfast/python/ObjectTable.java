@@ -120,7 +120,7 @@ final class ObjectTable {
 
   /** A client has one reference more. */
   void increase(Referent referent) {
-    if (!referent.refer(nowMs.getAsLong())) {
+    if (!referent.isActor() && !referent.refer(nowMs.getAsLong())) {
       throw unknown(referent.ident());
     }
   }

@@ -35,6 +35,12 @@ final class PythonCalls {
     return host.createOn(loop, type, options).map(PythonCalls::reference);
   }
 
+  /** Whether this host can make objects of the type, other than actors. */
+  boolean hasType(String type) {
+    return host.types().stream().filter(model -> !host.actorTypes().contains(model))
+        .anyMatch(model -> model.name().equals(type));
+  }
+
   /** The object of that name, if it lives on this host. */
   Optional<RefValue> here(String name) {
     return host.here(name).map(PythonCalls::reference);

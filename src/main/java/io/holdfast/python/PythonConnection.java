@@ -374,7 +374,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   }
 
   private void use(Referent referent) {
-    if (!closed && used.add(referent)) {
+    if (!closed && !referent.isActor() && used.add(referent)) {
       referent.enter(ofChild);
       if (used.size() >= forgetsAt) {
         used.removeIf(Referent::isGone);

@@ -80,7 +80,7 @@ public final class PythonEntrance {
     PythonOptions options = new PythonOptions(given);
     PythonCalls objects = new PythonCalls(host);
     ObjectTable table = new ObjectTable(host.nodeId(), objects, clock::nowMs);
-    Typeids typeids = new Typeids(objects, table, options.templates);
+    Typeids typeids = new Typeids(objects, table, new ActorTypes(host), options.templates);
     Seal seal = Seal.of(options.given);
     ConnectionLimiter limiter = new ConnectionLimiter(LOG, "limits.python.connections", options.connections,
         options.strangers, clock::nowMs);

@@ -103,6 +103,11 @@ final class Referent {
     return own != null;
   }
 
+  /** Whether it is an actor. Nothing is counted for those, because they are found again by their names. */
+  boolean isActor() {
+    return !isOwn() && ActorTypes.isActor(object);
+  }
+
   /** Whether the other is a later object with the same name, which a client did not make. */
   boolean isFormerOf(Referent other) {
     return !counted && !other.counted && !object.equals(other.object);

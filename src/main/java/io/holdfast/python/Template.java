@@ -1,6 +1,7 @@
 package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Names;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
@@ -27,7 +28,8 @@ import java.util.stream.Collectors;
  *     {@code SyncManager}.
  * </ul>
  *
- * <p>Objects are made when they are first asked for.
+ * <p>Objects are made when they are first asked for. If the type is one of actors, the arguments are the key:
+ * {@code get_cart({0})} of the type {@code cart} gives the actor {@code cart/ARGUMENT}.
  *
  * @param typeid the name that clients register
  * @param fresh whether each call gets a new object
@@ -132,7 +134,8 @@ public record Template(String typeid, boolean fresh, List<Parameter> parameters,
     return arguments;
   }
 
-  private static String text(Value argument) {
+  /** Null unless it is text or a whole number. */
+  static String text(Value argument) {
     Value plain = ForeignValue.plain(argument);
     return plain instanceof StringValue string ? string.value()
         : plain instanceof IntValue number ? number.toString() : null;
@@ -145,7 +148,17 @@ public record Template(String typeid, boolean fresh, List<Parameter> parameters,
    *     characters, could then select the object of other arguments
    */
   String objectName(List<Value> arguments, boolean several) {
-    StringBuilder name = new StringBuilder(typeid);
+    return Names.requireValid(typeid + path(arguments, several));
+  }
+
+  /** As {@link #objectName}, of an actor. There is at least one argument. */
+  String actorName(List<Value> arguments, boolean several) {
+    return ActorNames.of(type, path(arguments, several).substring(1));
+  }
+
+  /** The arguments, each behind a slash. */
+  private String path(List<Value> arguments, boolean several) {
+    StringBuilder name = new StringBuilder();
     for (Value argument : arguments) {
       String text = text(argument);
       if (text == null) {
@@ -155,6 +168,6 @@ public record Template(String typeid, boolean fresh, List<Parameter> parameters,
       }
       name.append('/').append(text);
     }
-    return Names.requireValid(name.toString());
+    return name.toString();
   }
 }

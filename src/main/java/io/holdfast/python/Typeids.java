@@ -3,6 +3,7 @@ package io.holdfast.python;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.types.pool.SharedPool;
@@ -18,12 +19,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
  * What a client gets when it calls a typeid: what the host declares for it, else a new object for the typeids of a
- * {@code SyncManager}, else what a worker makes, else the existing object of that name. Thread-safe.
+ * {@code SyncManager}, else the actor of that type whose key is the argument, else what a worker makes, else the
+ * existing object of that name. Thread-safe.
  */
 final class Typeids {
   /** The keyword argument that has a declared object made anew. True selects no object, so it is not ambiguous. */
@@ -33,12 +36,14 @@ final class Typeids {
 
   private final PythonCalls objects;
   private final ObjectTable table;
+  private final ActorTypes actors;
   private final Map<String, List<Template>> declared;
   private final Map<String, Adapter> ofOtherTypes = new ConcurrentHashMap<>();
 
-  Typeids(PythonCalls objects, ObjectTable table, List<Template> declared) {
+  Typeids(PythonCalls objects, ObjectTable table, ActorTypes actors, List<Template> declared) {
     this.objects = objects;
     this.table = table;
+    this.actors = actors;
     this.declared = declared.stream().collect(Collectors.groupingBy(Template::typeid));
   }
 
@@ -61,6 +66,9 @@ final class Typeids {
       } catch (NeedsWorkers | Raised refused) { // a program may have a class of its own with the name of a host's type
         return HostedObjects.make(setup, typeid, arguments, named).map(made -> made.orElseThrow(() -> refused));
       }
+    } else if (actors.has(typeid) && arguments.size() + named.size() > 0) {
+      String key = key(arguments, named).orElseThrow(() -> takesKey(typeid));
+      return named(typeid, objects.host("find", Value.of(ActorNames.of(typeid, key))));
     }
     return HostedObjects.make(setup, typeid, arguments, named).compose(made -> made.isPresent()
         ? Future.succeededFuture(made.get()) : withoutWorkers(setup, loop, own, typeid, arguments, named));
@@ -72,10 +80,29 @@ final class Typeids {
     if (own != null) {
       return own.make(new Creation(setup, loop, typeid, own, DictValue.of(), arguments, named)).map(table::created);
     } else if (!arguments.isEmpty() || !named.isEmpty()) {
-      throw undeclared(typeid, arguments, named);
+      return named(typeid, actorOfLeader(typeid, arguments, named));
     }
-    return named(typeid, objects.host("find", Value.of(typeid)).recover(e -> Future.failedFuture(
-        e instanceof NoSuchObject || e instanceof BadArguments ? undeclared(typeid, arguments, named) : e)));
+    return named(typeid, objects.host("find", Value.of(typeid)).recover(e -> Future.failedFuture(!isMissing(e) ? e
+        : actors.has(typeid) ? takesKey(typeid) : undeclared(typeid, arguments, named))));
+  }
+
+  private static boolean isMissing(Throwable failure) {
+    return failure instanceof NoSuchObject || failure instanceof BadArguments;
+  }
+
+  /** Finds an actor whose class this host does not have: a host without a vote needs none. */
+  private Future<Value> actorOfLeader(String typeid, List<Value> arguments, Map<String, Value> named) {
+    String key = key(arguments, named).orElseThrow(() -> undeclared(typeid, arguments, named));
+    return Future.succeededFuture(key).compose(text -> objects.host("find", Value.of(ActorNames.of(typeid, text))))
+        .transform(found -> found.failed() && !isMissing(found.cause()) ? Future.failedFuture(found.cause())
+            : found.succeeded() && ActorTypes.isActor(Creation.reference(found.result()))
+                ? Future.succeededFuture(found.result()) : Future.failedFuture(undeclared(typeid, arguments, named)));
+  }
+
+  /** The only argument, if it can be the key of an actor. */
+  private static Optional<String> key(List<Value> arguments, Map<String, Value> named) {
+    return arguments.size() + named.size() != 1 ? Optional.empty()
+        : Optional.ofNullable(Template.text(arguments.isEmpty() ? named.values().iterator().next() : arguments.get(0)));
   }
 
   private Future<Referent> ofDeclared(PythonSetup setup, EventLoop loop, List<Template> templates,
@@ -89,7 +116,8 @@ final class Typeids {
       List<Value> fitting = template.fit(arguments, selecting);
       if (fitting != null) {
         boolean several = templates.stream().anyMatch(one -> one.parameters().size() > 1);
-        String name = template.objectName(fitting, several);
+        String name = actors.has(template.type()) && !objects.hasType(template.type()) && !fitting.isEmpty()
+            ? template.actorName(fitting, several) : template.objectName(fitting, several);
         return named(template.typeid(), (anew ? remove(name) : Future.succeededFuture()).compose(removed ->
             objects.host("create", Value.of(template.type()), Value.of(name), template.options())));
       }
@@ -152,6 +180,9 @@ final class Typeids {
 
   /** The object as a client sees it who asked for that typeid. */
   Future<Referent> referent(String typeid, RefValue object, boolean counted) {
+    if (ActorTypes.isActor(object)) {
+      return operations(object).map(operations -> actors.described(typeid, object, operations));
+    }
     Adapter ofPython = Adapters.ofType(object.type());
     if (ofPython != null) {
       return Future.succeededFuture(Referent.object(typeid, ofPython, object, counted));
@@ -160,19 +191,25 @@ final class Typeids {
     if (there != null && object.equals(there.object())) {
       return Future.succeededFuture(there); // an object of a plain class may be busy, and would answer late
     }
-    return objects.call(Caller.anonymous(), object.name(), "describe", Arguments.none()).map(described -> {
-      Adapter adapter = Adapters.ofOperations(object.type(), ((ListValue) ((DictValue) described).get("operations"))
-          .items().stream().map(name -> ((StringValue) name).value()).toList());
+    return operations(object).map(operations -> {
+      Adapter adapter = Adapters.ofOperations(object.type(), operations);
       ofOtherTypes.put(object.type(), adapter);
       return Referent.object(typeid, adapter, object, counted);
     });
   }
 
-  /** What clients know by that ident, or an object of this host with that name; null when there is neither. */
+  private Future<List<String>> operations(RefValue object) {
+    return objects.call(Caller.anonymous(), object.name(), "describe", Arguments.none()).map(described ->
+        ((ListValue) ((DictValue) described).get("operations")).items().stream()
+            .map(name -> ((StringValue) name).value()).toList());
+  }
+
+  /** What clients know by that ident, or an object of this host or an actor with that name; else null. */
   Referent find(String spelled) {
     String ident = ObjectTable.withoutNumber(spelled);
     Referent referent = table.find(ident);
-    return referent != null ? referent : objects.here(ident).map(this::ofReference).orElse(null);
+    return referent != null ? referent : objects.here(ident).map(this::ofReference)
+        .orElseGet(() -> actors.named(ident));
   }
 
   /** What a reference in a value stands for; null if nothing is known of its type. */
@@ -180,6 +217,10 @@ final class Typeids {
     Referent referent = table.find(reference.name());
     if (referent != null) {
       return referent;
+    }
+    Referent actor = ActorTypes.isActor(reference) ? actors.named(reference.name()) : null;
+    if (actor != null) {
+      return actor;
     }
     Adapter built = Adapters.ofType(reference.type());
     Adapter adapter = built != null ? built : ofOtherTypes.get(reference.type());
@@ -193,6 +234,10 @@ final class Typeids {
         + "declaration of that name. If it is a class or function of yours, " + SharedPool.HOW_TO_ATTACH
         + ". For one of "
         + "the host's own types: " + advice(typeid, arguments, named));
+  }
+
+  private static Raised takesKey(String type) {
+    return Raised.typeError(type + "() takes one argument, the key of the actor: text or a whole number");
   }
 
   /** The two declarations that would serve such a call. */

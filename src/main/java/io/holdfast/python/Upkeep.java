@@ -74,9 +74,12 @@ final class Upkeep {
     return drops;
   }
 
-  /** Forgets what others have dropped, and unused anonymous objects of other clients: those are found again by name. */
+  /**
+   * Forgets what others have dropped. Also actors, and unused anonymous objects of other clients: those are found again
+   * by name.
+   */
   private void forgetWhatIsGone() {
-    table.all().removeIf(referent -> !referent.isOwn() && (referent.isCounted()
+    table.all().removeIf(referent -> referent.isActor() || !referent.isOwn() && (referent.isCounted()
         ? table.isOfThisHost(referent) && !host.has(referent.ident())
         : Names.isAnonymous(referent.ident()) && referent.references() == 0 && !referent.isInUse()));
   }

@@ -7,9 +7,11 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +66,16 @@ class UpkeepTest {
 
   private boolean isThere(Referent referent) {
     return table.find(referent.ident()) == referent && !referent.isGone();
+  }
+
+  @Test
+  void nothingIsKeptOfAnActorThatAClientRefersToAndItsProxyIsStillKnown() throws Exception {
+    ActorTypes actors = new ActorTypes(host);
+    Referent cart = table.created(actors.described("cart", new RefValue("cart/42", "cart", 0), List.of("add")));
+    sweepAt(1);
+    assertThat(table.all()).isEmpty();
+    assertThat(new Typeids(objects, table, actors, List.of()).find("cart/42").adapter()).isSameAs(cart.adapter());
+    assertThat(table.all()).isEmpty();
   }
 
   @Test
