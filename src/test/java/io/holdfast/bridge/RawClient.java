@@ -51,7 +51,7 @@ public final class RawClient implements AutoCloseable {
   }
 
   /** A client that has authenticated. */
-  static RawClient known(int port) {
+  public static RawClient known(int port) {
     RawClient client = new RawClient(port);
     client.authenticate(new JsonObject());
     return client;
@@ -94,7 +94,7 @@ public final class RawClient implements AutoCloseable {
         .putNull("headers").put("body", body);
   }
 
-  RawClient send(JsonObject frame) {
+  public RawClient send(JsonObject frame) {
     return sendBytes(frame(frame));
   }
 
@@ -123,7 +123,7 @@ public final class RawClient implements AutoCloseable {
   }
 
   /** The result of a call; anything but a result is an AssertionError. */
-  Object call(String object, JsonObject body) {
+  public Object call(String object, JsonObject body) {
     JsonObject answer = ask(object.isEmpty() ? "holdfast.objects" : "holdfast.object." + object, body);
     if (!"message".equals(answer.getString("type"))) {
       throw new AssertionError("expected a result, found " + answer);
@@ -147,7 +147,7 @@ public final class RawClient implements AutoCloseable {
     }
   }
 
-  JsonObject read() {
+  public JsonObject read() {
     return new JsonObject(new String(readBytes(), StandardCharsets.UTF_8));
   }
 

@@ -24,21 +24,21 @@ import java.util.concurrent.TimeoutException;
  * A program that asks an HTTP entrance as browsers and {@code curl} do, with the cookie that it was given. It has one
  * connection.
  */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
   static final String KEY = "the key of these tests";
 
   /** What came back. */
-  record Answer(int status, Map<String, String> headers, Buffer body) {
-    JsonObject json() {
+  public record Answer(int status, Map<String, String> headers, Buffer body) {
+    public JsonObject json() {
       return new JsonObject(body);
     }
 
     /** The name of the error that it has. */
-    String error() {
+    public String error() {
       return json().getJsonObject("error").getString("code");
     }
 
-    String message() {
+    public String message() {
       return json().getJsonObject("error").getString("message");
     }
 
@@ -53,7 +53,7 @@ final class Program implements AutoCloseable {
   private final Map<String, String> headers = new LinkedHashMap<>();
   private String host = "127.0.0.1";
 
-  Program(Vertx vertx, int port) {
+  public Program(Vertx vertx, int port) {
     this(vertx, port, new HttpClientOptions());
   }
 
@@ -109,7 +109,7 @@ final class Program implements AutoCloseable {
     }))));
   }
 
-  Answer get(String path) {
+  public Answer get(String path) {
     return ask(HttpMethod.GET, path, Buffer.buffer());
   }
 
@@ -117,7 +117,7 @@ final class Program implements AutoCloseable {
     return ask(HttpMethod.DELETE, path, Buffer.buffer());
   }
 
-  Answer post(String path, String body) {
+  public Answer post(String path, String body) {
     return ask(HttpMethod.POST, path, Buffer.buffer(body));
   }
 
@@ -126,7 +126,7 @@ final class Program implements AutoCloseable {
   }
 
   /** Calls an operation and returns its result. */
-  Object call(String path, String arguments) {
+  public Object call(String path, String arguments) {
     Answer answer = post(path, arguments);
     if (answer.status() != 200) {
       throw new AssertionError(path + ": " + answer);
@@ -149,12 +149,12 @@ final class Program implements AutoCloseable {
   }
 
   /** @param more fields, such as the user */
-  Answer prove(String key, JsonObject more) {
+  public Answer prove(String key, JsonObject more) {
     return post("/api/session", proof(key, challenge()).mergeIn(more));
   }
 
   /** Signs in with the shared key. */
-  Program signedIn() {
+  public Program signedIn() {
     Answer answer = prove(KEY, new JsonObject());
     if (answer.status() != 200) {
       throw new AssertionError(answer);
@@ -162,7 +162,7 @@ final class Program implements AutoCloseable {
     return this;
   }
 
-  static <T> T await(Future<T> future) {
+  public static <T> T await(Future<T> future) {
     try {
       return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

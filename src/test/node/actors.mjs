@@ -1,0 +1,44 @@
+// Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|removal
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect } from '../../../clients/node/index.js';
+
+const [at, key, part] = process.argv.slice(2);
+const holdfast = await connect(at, { key });
+
+async function calls() {
+  const cart = holdfast.actor('cart', 300);
+  assert.deepEqual(await Promise.all([cart.add('tea', 2), holdfast.actor('cart', '300').add('tea', 1)]), [2, 3]);
+  await assert.rejects(cart.add_and_fail('tea'), { code: 'Failed', message: /declined/ });
+  assert.deepEqual(await cart.with({ timeout: 60_000 }).items(), { tea: 3 });
+  const carts = holdfast.list();
+  await carts.append(cart);
+  assert.equal(await holdfast.at(await carts.pop()).add('tea', 1), 4);
+
+  await holdfast.actor('cart', "node/o'hara 100%*").add('tea', 1);
+  assert.deepEqual(await (await holdfast.find('cart/node/o%27hara 100%25%2A')).items(), { tea: 1 });
+  assert.equal(await holdfast.actor('counter', 'node').bump(), 1);
+  assert.equal(await (await holdfast.find('counter/node')).bump(), 2);
+  await assert.rejects(holdfast.actor('kart', 1).items(), { code: 'NoSuchObject', message: /cart, counter, stock/ });
+  await assert.rejects(holdfast.actor('cart', '\ud800').items(), { code: 'BadArguments' });
+}
+
+/** The test deletes the cart, waits for its removal, and adds milk to the next one. */
+async function removal() {
+  const cart = holdfast.actor('cart', 'removed');
+  const changes = cart.watch();
+  const next = async () => (await changes.next()).value;
+  assert.ok((await next()).state);
+  console.log('WATCHING');
+  while ((await next()).fact !== 'deleted');
+  console.log('DELETED');
+  await once(process.stdin, 'data');
+  process.stdin.destroy();
+  let change = await next();
+  while (change.incarnation === undefined) change = await next();
+  assert.deepEqual(change.state[0].parts.state, { items: { milk: 1 } });
+  assert.deepEqual(await cart.items(), { milk: 1 });
+}
+
+await { calls, removal }[part]();
+await holdfast.close();
