@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Shop;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.journal.Events;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -17,14 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /** {@code holdfast serve} with the actors of {@link Shop}, and the programs that call it. */
 final class ServedShop implements AutoCloseable {
   static final String KEY = "the key of these tests";
   static final Map<String, String> WITH_KEY = Map.of(AuthKey.VARIABLE, KEY);
-  private static final long DEADLINE_S = 90;
-  private static final long PAUSE_MS = 100;
 
   /** Has the name of a built-in type, and other operations. */
   @SharedType("counter")
@@ -124,12 +122,14 @@ final class ServedShop implements AutoCloseable {
   }
 
   /** Waits for something of which the host sends no news. */
-  static void until(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    while (!condition.call()) {
-      assertThat(System.nanoTime() - deadline).as("the time is over before %s", what).isNegative();
-      Thread.sleep(PAUSE_MS);
-    }
+  static void until(String what, Callable<Boolean> condition) {
+    Events.until(() -> {
+      try {
+        return condition.call();
+      } catch (Exception e) {
+        throw new IllegalStateException("could not find out whether " + what, e);
+      }
+    }, what);
   }
 
   /** Waits for the end of a host that does not start. */
