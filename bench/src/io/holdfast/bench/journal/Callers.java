@@ -50,6 +50,9 @@ final class Callers {
     if (never || !callers.under.await(1, TimeUnit.MINUTES)) {
       throw new IllegalStateException("callers ended early, or were not answered within a minute");
     }
+    long answered = System.nanoTime();
+    keeper.finishRound();
+    nanos += System.nanoTime() - answered; // else work that is put off would be free
     return new Result(measured * 1e9 / nanos, callers.latencies, callers.answers.sum());
   }
 

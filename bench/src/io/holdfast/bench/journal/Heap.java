@@ -89,7 +89,7 @@ public final class Heap {
     System.exit(0);
   }
 
-  private static long usedHeap() {
+  static long usedHeap() {
     long used = Long.MAX_VALUE;
     for (int i = 0; i < 5; i++) {
       System.gc();

@@ -17,5 +17,9 @@ interface Keeper {
     begin.run();
   }
 
+  /** Waits for work that the answered calls of a round have left behind. */
+  default void finishRound() throws InterruptedException {
+  }
+
   void close() throws Exception;
 }

@@ -82,7 +82,8 @@ final class KeeperProcess implements AutoCloseable {
   }
 
   /**
-   * Is told {@code host DIRECTORY}, {@code ratis DIRECTORY GROUPS BYTES RECORDS}, or {@code file DIRECTORY BYTES}.
+   * Is told {@code host DIRECTORY}, {@code ratis DIRECTORY GROUPS BYTES RECORDS}, {@code file DIRECTORY BYTES},
+   * {@code actors|senders|counters DIRECTORY COUNT}, or {@code pekko DIRECTORY COUNT FSYNC}.
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
@@ -91,6 +92,8 @@ final class KeeperProcess implements AutoCloseable {
       case "host" -> HostKeeper.open(new JournalOptions(directory));
       case "ratis" -> new RatisKeeper(directory, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]),
           Integer.parseInt(arguments[4]));
+      case "actors", "senders", "counters" -> new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
+      case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       default -> new FileKeeper(directory.resolve("log"), Integer.parseInt(arguments[2]));
     };
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));

@@ -82,7 +82,7 @@ public final class Restart {
         LogDirectory.has(data, "snapshot\\.\\d+_\\d+") ? "a snapshot" : "no snapshot", seconds);
     double[] took = new double[starts];
     for (int i = 0; i < starts; i++) {
-      took[i] = start(data);
+      took[i] = start(data, "-Xmx1g");
     }
     double[] sorted = took.clone();
     Arrays.sort(sorted);
@@ -90,10 +90,12 @@ public final class Restart {
         sorted[0], sorted[starts - 1], starts);
   }
 
-  private static double start(Path data) throws IOException, InterruptedException {
-    List<String> command = KeeperProcess.java(System.getProperty("java.class.path"), "-Xmx1g");
+  /** Seconds to READY. */
+  static double start(Path data, String jvmOptions, String... arguments) throws IOException, InterruptedException {
+    List<String> command = KeeperProcess.java(System.getProperty("java.class.path"), jvmOptions);
     command.addAll(List.of("io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--data",
         data.toString()));
+    command.addAll(List.of(arguments));
     long began = System.nanoTime();
     Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (BufferedReader said = new BufferedReader(new InputStreamReader(process.getInputStream(),

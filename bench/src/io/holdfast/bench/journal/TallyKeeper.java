@@ -1,0 +1,76 @@
+package io.holdfast.bench.journal;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.Host;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.types.SharedCounter;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** A host with its Java client in one JVM: adds to many actors or counters, one after the other, from one context. */
+final class TallyKeeper implements Keeper {
+  private static final int MADE_AT_ONCE = 256;
+
+  private final Vertx vertx = HostKeeper.vertx();
+  private final Context context = vertx.getOrCreateContext();
+  private final Host host;
+  private final List<Supplier<Future<?>>> adds;
+  private int next;
+
+  /** @param kind {@code actors}, {@code senders} or {@code counters} */
+  TallyKeeper(String kind, Path directory, int count) {
+    host = HostKeeper.durable(vertx, new JournalOptions(directory));
+    HostKeeper.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
+    SharedObjects objects = HostKeeper.join(SharedObjects.connect(vertx));
+    adds = IntStream.range(0, count).mapToObj(key -> add(objects, kind, key, count)).toList();
+    Fill.run(vertx, count, MADE_AT_ONCE, key -> adds.get(key).get());
+  }
+
+  private static Supplier<Future<?>> add(SharedObjects objects, String kind, int key, int count) {
+    if (kind.equals("counters")) {
+      SharedCounter counter = objects.counter("counter-" + key);
+      return () -> counter.add(1);
+    }
+    Tally tally = objects.actor(Tally.class, Integer.toString(key));
+    String other = Integer.toString((key + count / 2) % count);
+    return kind.equals("senders") ? () -> tally.addAndSend(1, other) : () -> tally.add(1);
+  }
+
+  @Override
+  public void keep(int ignored, Runnable kept) {
+    next = (next + 1) % adds.size();
+    adds.get(next).get().onComplete(answer -> {
+      if (answer.failed()) {
+        throw new IllegalStateException(answer.cause());
+      }
+      kept.run();
+    });
+  }
+
+  @Override
+  public void run(Runnable begin) {
+    context.runOnContext(onTheLoop -> begin.run());
+  }
+
+  @Override
+  public void finishRound() throws InterruptedException {
+    while (host.actors().get(0).waiting() > 0) {
+      Thread.sleep(1);
+    }
+    host.actors().get(0).lastFailure().ifPresent(failure -> {
+      throw new IllegalStateException(failure.text());
+    });
+  }
+
+  @Override
+  public void close() {
+    HostKeeper.join(host.stop());
+    HostKeeper.join(vertx.close());
+  }
+}
