@@ -131,11 +131,19 @@ public final class History {
     });
     stuck.forEach((what, one) -> {
       if (!now.containsKey(what) && one.reason() != Overview.Reason.DEAD_LETTERS) { // they only grow old
-        happened(nowMs, String.join(", ", one.objects().stream().map(InUse::label).toList())
-            + (one.objects().size() > 1 ? " are" : " is") + " no longer stuck");
+        happened(nowMs, endOf(one));
       }
     });
     stuck = now;
+  }
+
+  private static String endOf(Stuck over) {
+    if (over.objects().isEmpty()) {
+      return over.reason() == Overview.Reason.NO_TAKER ? "The messages and reminders of actors are no longer stuck"
+          : "The host no longer refuses calls";
+    }
+    return String.join(", ", over.objects().stream().map(InUse::label).toList())
+        + (over.objects().size() > 1 ? " are" : " is") + " no longer stuck";
   }
 
   /** The object with what is remembered of it. */
