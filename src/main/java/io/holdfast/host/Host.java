@@ -408,6 +408,13 @@ public final class Host implements Shareable {
     return objects.size();
   }
 
+  /** The names with this beginning of the objects that live here, in order. There may be very many. */
+  @ApiStatus.Internal
+  public Stream<String> namesWithoutActors(String prefix) {
+    return objects.all().tailMap(prefix, true).entrySet().stream().takeWhile(one -> one.getKey().startsWith(prefix))
+        .filter(one -> !Names.isAnonymous(one.getKey()) && one.getValue().shown() != null).map(Map.Entry::getKey);
+  }
+
   /** The types of which objects can be made here, by name. */
   @ApiStatus.Internal
   public List<TypeModel> types() {

@@ -35,6 +35,7 @@ final class MetricsPage implements AutoCloseable {
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private final Host host;
+  private final ActorMetrics actors = new ActorMetrics(registry);
   private final ObjectMetrics objects;
   private final MultiGauge quotaUsed;
   private final MultiGauge quotaLimit;
@@ -96,6 +97,7 @@ final class MetricsPage implements AutoCloseable {
         amount.limit().ifPresent(limit -> limits.add(MultiGauge.Row.of(tags, limit)));
       });
     }
+    actors.update(host.actors());
     quotaUsed.register(used, true);
     quotaLimit.register(limits, true);
     return registry.scrape(FORMAT);

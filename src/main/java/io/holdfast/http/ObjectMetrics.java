@@ -9,14 +9,12 @@ import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,12 +47,8 @@ final class ObjectMetrics {
   Future<Void> update() {
     List<Row<?>> counts = new CopyOnWriteArrayList<>();
     List<Row<?>> holds = new CopyOnWriteArrayList<>();
-    List<String> names = new ArrayList<>();
-    Future<Void> listed = Future.succeededFuture();
-    for (NamePattern pattern : patterns) {
-      listed = listed.compose(before -> list(pattern, "", names));
-    }
-    return listed.compose(all -> Future.join(names.stream().map(name -> look(name, counts, holds)).toList()))
+    return host.vertx().executeBlocking(this::names, false)
+        .compose(names -> Future.join(names.stream().map(name -> look(name, counts, holds)).toList()))
         .otherwiseEmpty().map(done -> {
           items.register(counts, true);
           held.register(holds, true);
@@ -62,20 +56,10 @@ final class ObjectMetrics {
         });
   }
 
-  /** Adds the names of objects that live here. Other hosts of a cluster show their own. */
-  private Future<Void> list(NamePattern pattern, String after, List<String> names) {
-    String prefix = pattern.text().replace("*", "");
-    return call("", "list", Value.of(prefix), Value.of(""), Value.of(after), Value.of(MOST_OBJECTS)).compose(page -> {
-      for (Value entry : ((ListValue) page.get("objects")).items()) {
-        String name = text((DictValue) entry, "name");
-        if (pattern.matches(name) && text((DictValue) entry, "host").equals(host.nodeId())
-            && names.size() < MOST_OBJECTS && !names.contains(name)) {
-          names.add(name);
-        }
-      }
-      return page.get("next") instanceof StringValue next && names.size() < MOST_OBJECTS
-          ? list(pattern, next.value(), names) : Future.succeededFuture();
-    });
+  /** Of objects that live here: other hosts of a cluster show their own. Actors have {@link ActorMetrics}. */
+  private List<String> names() {
+    return patterns.stream().flatMap(pattern -> host.namesWithoutActors(pattern.text().replace("*", ""))
+        .filter(pattern::matches).limit(MOST_OBJECTS)).distinct().limit(MOST_OBJECTS).toList();
   }
 
   private Future<?> look(String name, List<Row<?>> counts, List<Row<?>> holds) {
@@ -102,9 +86,5 @@ final class ObjectMetrics {
 
   private static long number(DictValue of, String name) {
     return of.get(name) instanceof IntValue number ? number.value() : 0;
-  }
-
-  private static String text(DictValue of, String name) {
-    return ((StringValue) of.get(name)).value();
   }
 }

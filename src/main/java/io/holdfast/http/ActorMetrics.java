@@ -1,0 +1,55 @@
+package io.holdfast.http;
+
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.Overview.Event;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** Metrics of actors by type. Only the leader has them, so a sum over a cluster counts each actor once. */
+final class ActorMetrics {
+  private final MeterRegistry registry;
+  private final Map<String, List<Meter>> meters = new HashMap<>();
+  private volatile Map<String, ActorUse> latest = Map.of();
+
+  ActorMetrics(MeterRegistry registry) {
+    this.registry = registry;
+  }
+
+  /** Call it before each scrape, from one thread at a time. */
+  void update(List<ActorUse> types) {
+    latest = types.stream().collect(Collectors.toMap(ActorUse::type, use -> use));
+    List.copyOf(meters.keySet()).stream().filter(type -> !latest.containsKey(type))
+        .forEach(gone -> meters.remove(gone).forEach(registry::remove));
+    latest.keySet().forEach(type -> meters.computeIfAbsent(type, this::register));
+  }
+
+  private List<Meter> register(String type) {
+    return List.of(
+        gauge(type, "holdfast.actors", "Actors that have a state, a reminder or a message to deliver",
+            ActorUse::actors),
+        gauge(type, "holdfast.actors.loaded", "Actors that are in use", ActorUse::loaded),
+        gauge(type, "holdfast.actor.messages.waiting", "Messages that actors have sent and that are not delivered",
+            ActorUse::waiting),
+        gauge(type, "holdfast.actor.oldest.wait.seconds", "How long the oldest message or late reminder has waited",
+            use -> use.delay().map(Event::agoMs).orElse(0L) / 1000.0),
+        FunctionCounter.builder("holdfast.actor.messages.failed", this, valueOf(type, ActorUse::failed))
+            .tag("type", type).description("Messages and reminders that were refused, and that no actor handled")
+            .register(registry));
+  }
+
+  private Meter gauge(String type, String name, String description, ToDoubleFunction<ActorUse> value) {
+    return Gauge.builder(name, this, valueOf(type, value)).tag("type", type).description(description)
+        .register(registry);
+  }
+
+  private static ToDoubleFunction<ActorMetrics> valueOf(String type, ToDoubleFunction<ActorUse> value) {
+    return metrics -> value.applyAsDouble(metrics.latest.get(type));
+  }
+}
