@@ -141,7 +141,7 @@ public final class Host implements Shareable {
     HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
     service = new HostService(options, types, objects, actors, directory, Host::randomId, standIns,
-        () -> metrics.stats(directory.nodeId(), sessions.size()), overview, clock);
+        () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
     router = new Router(objects, actors, directory, service, sessions);
     actors.connect(router, service);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),

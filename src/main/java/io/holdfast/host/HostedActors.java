@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.journal.Journal;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
@@ -34,7 +35,9 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -99,6 +102,15 @@ final class HostedActors implements ActorHost {
   int size() {
     ActorTable now = table;
     return now == null ? 0 : now.size();
+  }
+
+  /** The statistics with actors among the objects. A meter does not count them: most are never loaded. */
+  Stats countedIn(Stats stats) {
+    Map<Value, Value> byType = new LinkedHashMap<>(stats.objects().entries());
+    leading().ifPresent(now -> now.use().stream().filter(use -> use.actors() > 0)
+        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors()))));
+    return new Stats(stats.node(), stats.uptimeMs(), new DictValue(byType), stats.sessions(), stats.entrances(),
+        stats.operations());
   }
 
   /** A sentence for each type whose objects this host cannot run, for want of the right class. */
