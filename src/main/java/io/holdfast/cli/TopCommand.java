@@ -5,12 +5,15 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Held;
 import io.holdfast.overview.Overview.Queue;
+import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.value.ValueJson;
@@ -20,6 +23,7 @@ import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +32,8 @@ import picocli.CommandLine.Option;
 @Command(name = "top", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Show what is stuck in a host and its cluster, and why.",
-      "Then the objects that are held and waited for, and the queues. Repeats every second until Ctrl-C."
+      "Then the objects that are held and waited for, the queues, and actors by type.",
+      "Repeats every second until Ctrl-C."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -40,6 +45,8 @@ import picocli.CommandLine.Option;
 final class TopCommand implements CliCommand {
   private static final OperationModel OVERVIEW = TypeModel.of(HostOperations.class).operation("overview");
   private static final long EVERY_MS = 1_000;
+  /** A younger message is simply on its way. */
+  private static final long NOTABLE_MS = 1_000;
   private static final int MOST_WAITING = 5;
   private static final String HOME_AND_CLEAR = "\033[H\033[J";
 
@@ -86,8 +93,7 @@ final class TopCommand implements CliCommand {
       out.println("Nothing is stuck.");
     } else {
       for (Stuck one : overview.stuck()) { // sentences are not cut
-        out.println(one.reason().name().replace('_', ' ') + " for " + Ages.text(one.sinceMs()) + ": "
-            + TextTable.plain(one.sentence()));
+        out.println(label(one, overview) + ": " + TextTable.plain(one.sentence()));
       }
     }
     if (!overview.held().isEmpty()) {
@@ -107,6 +113,38 @@ final class TopCommand implements CliCommand {
             decimal(one.outPerMin()), one.leased(), one.dead(), one.takers(), one.putters());
       }
       queues.print(out);
+    }
+    if (!overview.actors().isEmpty()) {
+      out.println();
+      printActors(out, overview);
+    }
+  }
+
+  /** Actors and classes come with the reasons of other things, because old clients know no more. */
+  private static String label(Stuck stuck, Overview overview) {
+    String age = Ages.text(stuck.sinceMs());
+    if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
+      return "ACTORS WAIT for " + age;
+    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
+      return "ACTORS FAILED " + age + " ago";
+    } else if (stuck.reason() == Reason.REFUSES_WRITES
+        && overview.nodes().stream().noneMatch(node -> !node.ready() && stuck.text().endsWith(node.why()))) {
+      return "NO CLASS";
+    }
+    return stuck.reason().name().replace('_', ' ') + " for " + age;
+  }
+
+  private static void printActors(PrintStream out, Overview overview) {
+    TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "WAITING", "LONGEST WAIT", "FAILED");
+    overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.waiting(),
+        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), use.failed()));
+    types.print(out);
+    Predicate<Event> isNew = event -> overview.stuck().stream().noneMatch(one -> one.text().endsWith(event.text()));
+    for (ActorUse use : overview.actors()) {
+      use.delay().filter(delay -> delay.agoMs() >= NOTABLE_MS).filter(isNew).ifPresent(delay ->
+          out.println(TextTable.plain("Longest wait of " + use.type() + ": " + delay.text())));
+      use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
+          + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
     }
   }
 

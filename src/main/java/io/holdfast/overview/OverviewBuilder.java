@@ -42,9 +42,10 @@ public final class OverviewBuilder {
             ? view.node().id() : view.node().address()) + " refuses calls that write: " + view.node().why(), 0, 0));
       }
       view.problems().forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
-      view.actors().forEach(this::findStuck);
     }
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
+    // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
+    views.forEach(view -> view.actors().forEach(this::findStuck));
     stuck.forEach(one -> stuckNames.addAll(one.objects()));
   }
 
@@ -53,9 +54,13 @@ public final class OverviewBuilder {
         stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
     type.lastFailure().filter(failure -> failure.agoMs() < FAILURE_IS_NEW_MS).ifPresent(failure ->
-        stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), "Messages and reminders of the actors "
-            + type.type() + " that have failed: " + type.failed() + ". The latest: " + failure.text(), failure.agoMs(),
-            0)));
+        stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), failures(type) + failure.text(),
+            failure.agoMs(), 0)));
+  }
+
+  private static String failures(ActorUse type) {
+    return type.failed() == 1 ? "A message or a reminder of an actor has failed: "
+        : type.failed() + " messages or reminders of " + type.type() + " actors have failed. The latest: ";
   }
 
   /** What is stuck, the longest first. */

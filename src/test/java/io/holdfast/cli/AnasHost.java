@@ -36,16 +36,24 @@ final class AnasHost implements AutoCloseable {
 
   /** @param directory where commands run */
   AnasHost(Path directory, Permission... permissions) throws Exception {
+    this(directory, new HostOptions(), permissions);
+  }
+
+  AnasHost(Path directory, HostOptions settings, Permission... permissions) throws Exception {
     this.directory = directory;
     UserEntry ana = UserEntry.of("ana", new UserKey(ANAS_KEY), Optional.empty()).withPermissions(List.of(permissions));
     BridgeOptions options = new BridgeOptions(SHARED_KEY.getBytes(StandardCharsets.UTF_8))
         .setAddress("127.0.0.1", 0).setUsers(new Users(UsersFile.EMPTY.with(ana)));
-    bridge = await(Host.start(vertx, new HostOptions()).compose(host -> Bridge.start(host, options)));
+    bridge = await(Host.start(vertx, settings).compose(host -> Bridge.start(host, options)));
     Files.writeString(directory.resolve("ana.key"), ANAS_KEY);
   }
 
   private static <T> T await(Future<T> future) throws Exception {
     return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+  }
+
+  Vertx vertx() {
+    return vertx;
   }
 
   /** A client of this host with the shared key. */

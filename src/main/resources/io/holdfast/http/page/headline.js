@@ -1,6 +1,7 @@
 /** The first line of the page: what is stuck, or that nothing is. */
 import { html } from './preact.js';
 import { shownName } from './names.js';
+import { reasonOf } from './reasons.js';
 import { Trend } from './trend.js';
 import { counted, duration, figure, listed } from './words.js';
 
@@ -24,6 +25,9 @@ function oneThing({ reason, objects, clients }, names) {
     case 'dead_letters': return `${what} has new dead letters`;
     case 'missing_party': return `Somebody is missing at ${what}`;
     case 'refuses_writes': return 'The host refuses to write';
+    case 'actors_wait': return 'Messages or reminders of actors wait';
+    case 'actors_failed': return 'Messages or reminders of actors have failed';
+    case 'no_class': return 'The host lacks the right class for some objects';
     default: return '1 thing is stuck';
   }
 }
@@ -36,13 +40,19 @@ function title(stuck, names) {
   }
 }
 
-function behind({ stuck, held, rates }) {
+function behind(stuck, { held, rates }) {
   if (stuck.length) {
-    const waits = stuck.reduce((sum, one) => sum + one.waits, 0);
-    const began = duration(Math.max(...stuck.map(({ since_ms }) => since_ms)));
-    return `${waits ? `${counted(waits, 'caller waits', 'callers wait')} because of this. ` : ''}`
-      + `${stuck.length === 1 ? 'It' : 'The first'} began ${began} ago.`
-      + `${stuck.some(({ reason }) => reason === 'refuses_writes') ? '' : ' Everything else moves.'}`;
+    const sum = some => some.reduce((all, one) => all + one.waits, 0);
+    const messages = sum(stuck.filter(({ reason }) => reason === 'actors_wait'));
+    const callers = sum(stuck) - messages;
+    const timed = stuck.filter(({ reason }) => reason !== 'no_class' && reason !== 'actors_failed');
+    const began = duration(Math.max(0, ...timed.map(({ since_ms }) => since_ms)));
+    return [
+      callers && `${counted(callers, 'caller waits', 'callers wait')} because of this.`,
+      messages && `${counted(messages, 'message waits', 'messages wait')}.`,
+      timed.length && `${stuck.length === 1 ? 'It' : 'The first'} began ${began} ago.`,
+      !stuck.some(({ reason }) => reason === 'refuses_writes') && 'Everything else moves.',
+    ].filter(Boolean).join(' ');
   }
   const waits = held.flatMap(({ who }) => who.waiting.map(({ waited_ms }) => waited_ms));
   return waits.length ? `${counted(rates.waiting, 'caller waits', 'callers wait')}, the longest for `
@@ -50,12 +60,12 @@ function behind({ stuck, held, rates }) {
 }
 
 export function Headline({ overview, names, past }) {
-  const { stuck } = overview;
+  const stuck = overview.stuck.map(one => ({ ...one, reason: reasonOf(one, overview.nodes) }));
   return html`
     <div class="headline">
       <div>
         <div role="status"><h1><bdi>${title(stuck, names)}</bdi></h1></div>
-        <p class="soft">${behind(overview)}</p>
+        <p class="soft">${behind(stuck, overview)}</p>
       </div>
       <ul class="gauges" aria-label="Rates">${GAUGES.map(([key, unit]) => html`
         <li class=${key === 'waiting' && stuck.length ? 'stuck' : 'calm'}>

@@ -1,5 +1,6 @@
 /** The page: somebody signs in, then sees what the host says each second. */
 import { Ask, Question } from './act.js';
+import { Actors } from './actors.js';
 import { lookFor, useAddress } from './address.js';
 import { ClientPanel } from './client.js';
 import { Clients } from './clients.js';
@@ -53,6 +54,7 @@ function Everything({ overview, names, me }) {
       <div>
         <${Stuck} overview=${overview} names=${names} me=${me} />
         <${Held} overview=${overview} />
+        <${Actors} overview=${overview} />
         <${Clients} overview=${overview} />
         <${Quotas} overview=${overview} />
       </div>

@@ -10,6 +10,9 @@ export const calledOr = (name, client) => name || client || 'unknown';
 /** An object that a program made without a name has a long one, ~HOST.RANDOM. People see its beginning. */
 export const shownName = name => name.replace(/^~[^.]*\.(.{8}).*$/s, '~$1');
 
+/** A sentence with names in it that we cannot find, without the characters that turn the direction of writing. */
+export const plain = text => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '?');
+
 export function Name({ text, full = text }) {
   return html`<bdi class="name" title=${full}>${text}</bdi>`;
 }
@@ -29,7 +32,7 @@ export function Sentence({ text, clients, objects }) {
   const known = [...clients, ...objects.map(shownName)].filter(name => name)
     .sort((one, other) => other.length - one.length); // web-10 is not web-1
   if (!known.length) {
-    return text;
+    return plain(text);
   }
   const any = known.map(name => name.replace(letters, '\\$&')).join('|');
   const parts = text.split(new RegExp(`(?<![\\p{L}\\p{N}])(${any})(?![\\p{L}\\p{N}])`, 'u'));

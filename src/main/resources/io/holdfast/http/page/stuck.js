@@ -3,6 +3,7 @@ import { Act, Missing } from './act.js';
 import { endSession } from './actions.js';
 import { html } from './preact.js';
 import { Name, ObjectName, Sentence, calledOr, objectAddress } from './names.js';
+import { reasonOf } from './reasons.js';
 import { duration } from './words.js';
 
 const LABELS = {
@@ -14,7 +15,12 @@ const LABELS = {
   dead_letters: 'dead letters',
   missing_party: 'somebody is missing',
   refuses_writes: 'no writes',
+  actors_wait: 'not delivered',
+  actors_failed: 'since it failed',
+  no_class: 'no class',
 };
+/** What stands in the place of objects, if there are none to name. */
+const SUBJECTS = { actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host' };
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
@@ -35,12 +41,14 @@ export function Stuck({ overview, names, me }) {
     return null;
   }
   const actions = overview.stuck.map(trouble => remedies(trouble, overview, names, me));
+  const reasons = overview.stuck.map(trouble => reasonOf(trouble, overview.nodes));
   return html`
     <section aria-label="What is stuck, and why">
       <ul class="reasons">${overview.stuck.map((trouble, at) => html`
-        <li class="stuck" key=${trouble.reason + trouble.objects.join()}>
+        <li class="stuck" key=${trouble.reason + (trouble.objects.join() || at)}>
           <div class="which">${trouble.objects.map(name => html`
             <a href=${objectAddress(name)}><${ObjectName} name=${name} /></a>`)}
+            ${SUBJECTS[reasons[at]] && html`<b>${SUBJECTS[reasons[at]]}</b>`}
           </div>
           <div class="why">
             <p><${Sentence} text=${trouble.text} clients=${trouble.clients.map(client => names.get(client))}
@@ -48,8 +56,8 @@ export function Stuck({ overview, names, me }) {
             <${Addresses} clients=${overview.clients.filter(({ client }) => trouble.clients.includes(client))} />
             ${actions[at].map(action => html`<${Act} action=${action} />`)}
           </div>
-          <div class="since"><b>${duration(trouble.since_ms)}</b>
-            <span class="soft">${LABELS[trouble.reason]}</span></div>
+          <div class="since">${reasons[at] !== 'no_class' && html`<b>${duration(trouble.since_ms)}</b>`}
+            <span class="soft">${LABELS[reasons[at]]}</span></div>
         </li>`)}
       </ul>
       <${Missing} actions=${actions.flat()} />

@@ -1,0 +1,137 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Shop.Cart;
+import io.holdfast.actor.Shop.CartActor;
+import io.holdfast.actor.Shop.Stock;
+import io.holdfast.actor.Shop.StockActor;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.http.HttpEntrance;
+import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.LongTest;
+import io.holdfast.overview.Overview.Thresholds;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Actors on the dashboard, in a real browser. Each test has its own host, because a failure stays there for long. */
+@LongTest
+class ActorsPageIT {
+  private static final String KEY = "the shared key of this test";
+
+  @TempDir
+  private static Path profile;
+  private static Browser browser;
+  private final Vertx vertx = Vertx.vertx();
+  private Host host;
+  private SharedObjects objects;
+  private String deployment;
+
+  @BeforeAll
+  static void startBrowser() {
+    Browser.assumeInstalled();
+    browser = Browser.start(profile);
+  }
+
+  @AfterAll
+  static void stopBrowser() {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  @BeforeEach
+  void signIn() {
+    host = await(Host.start(vertx, new HostOptions().setStuck(new Thresholds(1_000, 2_000))));
+    deployment = await(vertx.deployVerticle(Actors.of(CartActor.class, StockActor.class)));
+    objects = await(SharedObjects.connect(vertx));
+    HttpEntrance http = await(HttpEntrance.start(host,
+        new HttpOptions(KEY.getBytes(StandardCharsets.UTF_8)).setAddress("127.0.0.1", 0)));
+    browser.resize(1400, 900);
+    browser.open("http://127.0.0.1:" + http.port() + "/");
+    browser.find("input[name=key]").sendKeys(KEY, Keys.ENTER);
+    browser.awaitHeading("Nothing is stuck");
+  }
+
+  @AfterEach
+  void stop() {
+    await(vertx.close());
+  }
+
+  private static <T> T await(Future<T> future) {
+    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
+  }
+
+  @Test
+  void manyActorsAreOneRowAndAreFoundByTheirKeys() {
+    await(Future.all(IntStream.range(0, 2_000).mapToObj(key -> objects.actor(Stock.class, "" + key).reserve("", 1))
+        .toList()));
+    browser.await(".actors tbody", "2,000");
+    assertThat(browser.texts(".actors tbody tr .name")).containsExactly("stock", "cart");
+    browser.find(".actors a").click();
+    browser.await("section:last-child header", "the first 50");
+    assertThat(browser.texts("a[href^='#object/']")).hasSize(50);
+    browser.find("a[href='#object/stock%2F0']").click();
+    browser.await(".panel dl", "outbox");
+    assertThat(browser.has(".panel .alarm")).isFalse();
+  }
+
+  @Test
+  void aMessageThatWaitsIsShownWithItsTargetUntilItArrives() {
+    await(host.create("queue", "audit", DictValue.of("maxsize", 1)));
+    await(objects.actor(Cart.class, "42").tell("audit", "put", Value.of(1), 3));
+    browser.await(".actors .remark", "Longest wait");
+    browser.await(".reasons", "A message of 'cart/42' waits for audit.put");
+    assertThat(browser.texts(".which b")).containsExactly("Actors");
+    assertThat(browser.text(".reasons")).contains("not delivered");
+    assertThat(browser.text(".headline p")).containsPattern("[23] messages wait\\.");
+    await(objects.drop("cart/42"));
+    await(objects.drop("audit"));
+    browser.awaitHeading("Nothing is stuck");
+    assertThat(browser.has(".actors .remark")).isFalse();
+  }
+
+  @Test
+  void aFailureIsTextAndFitsOnAPhone() throws IOException {
+    await(objects.actor(Cart.class, "x".repeat(200)).tell("<img src=x>\u202e", "put", Value.of(1), 1));
+    browser.awaitHeading("Messages or reminders of actors have failed");
+    assertThat(browser.text(".headline p")).isEqualTo("Everything else moves.");
+    for (String part : List.of(".reasons", ".actors .remark")) {
+      assertThat(browser.text(part)).contains("has called <img src=x>?.put");
+    }
+    assertThat(browser.has("img[src=x]")).isFalse();
+    for (int width : List.of(1400, 390)) {
+      browser.resize(width, 900);
+      browser.assertAccessible(width + " pixels");
+      assertThat(browser.run("return [...document.querySelectorAll('html, section')]"
+          + ".every(part => part.scrollWidth <= part.clientWidth)")).as("fits into %s", width).isEqualTo(true);
+    }
+  }
+
+  @Test
+  void aMissingClassIsNotTakenForAHostThatRefusesWrites() {
+    await(objects.actor(Stock.class, "tea").reserve("", 1));
+    await(vertx.undeploy(deployment));
+    browser.awaitHeading("The host lacks the right class for some objects");
+    assertThat(browser.text(".reasons")).contains("Classes", "of the type stock are unavailable", "no class")
+        .doesNotContain("0 s");
+  }
+}
