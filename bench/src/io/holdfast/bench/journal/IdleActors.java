@@ -3,6 +3,7 @@ package io.holdfast.bench.journal;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
+import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.Locale;
  */
 public final class IdleActors {
   private static final int IN_FLIGHT = 1_024;
-  private static final long POLL_MS = 50;
 
   private IdleActors() {
   }
@@ -37,7 +37,7 @@ public final class IdleActors {
     }
   }
 
-  private static void fill(Path data, int count) throws InterruptedException {
+  private static void fill(Path data, int count) {
     Vertx vertx = HostKeeper.vertx();
     try {
       Host host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
@@ -51,9 +51,7 @@ public final class IdleActors {
         Fill.run(vertx, wanted - first, IN_FLIGHT,
             key -> objects.actor(Tally.class, Integer.toString(first + key)).addAndRemind(1));
         double rate = (wanted - first) * 1e9 / (System.nanoTime() - began);
-        while (host.actors().get(0).loaded() > 0) {
-          Thread.sleep(POLL_MS);
-        }
+        Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
         long used = Heap.usedHeap();
         System.out.printf(Locale.ROOT, "%,d idle actors with a reminder: %,d bytes of heap each, %,.0f MB in all; "
             + "%,.0f made a second%n", host.size(), (used - before) / (wanted - 1), used / 1e6, rate);

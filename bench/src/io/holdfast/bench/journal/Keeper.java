@@ -18,7 +18,7 @@ interface Keeper {
   }
 
   /** Waits for work that the answered calls of a round have left behind. */
-  default void finishRound() throws InterruptedException {
+  default void finishRound() {
   }
 
   void close() throws Exception;

@@ -3,6 +3,7 @@ package io.holdfast.bench.journal;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
+import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Context;
@@ -59,9 +60,9 @@ final class TallyKeeper implements Keeper {
   }
 
   @Override
-  public void finishRound() throws InterruptedException {
-    while (host.actors().get(0).waiting() > 0) {
-      Thread.sleep(1);
+  public void finishRound() {
+    if (host.actors().get(0).waiting() > 0) {
+      Events.until(() -> host.actors().get(0).waiting() == 0, "the delivery of all messages");
     }
     host.actors().get(0).lastFailure().ifPresent(failure -> {
       throw new IllegalStateException(failure.text());
