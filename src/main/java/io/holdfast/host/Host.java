@@ -153,7 +153,7 @@ public final class Host implements Shareable {
     HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
     service = new HostService(options, types, objects, actors, directory, Host::randomId, standIns,
-        () -> metrics.stats(directory.nodeId(), sessions.size()), overview, clock);
+        () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
     router = new Router(objects, actors, directory, service, sessions);
     actors.connect(router, service);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
@@ -469,6 +469,13 @@ public final class Host implements Shareable {
   /** How many objects live here. */
   public int size() {
     return objects.size();
+  }
+
+  /** The names with this beginning of the objects that live here, in order. There may be very many. */
+  @ApiStatus.Internal
+  public Stream<String> namesWithoutActors(String prefix) {
+    return objects.all().tailMap(prefix, true).entrySet().stream().takeWhile(one -> one.getKey().startsWith(prefix))
+        .filter(one -> !Names.isAnonymous(one.getKey()) && one.getValue().shown() != null).map(Map.Entry::getKey);
   }
 
   /** The types of which objects can be made here, by name. */
