@@ -76,11 +76,10 @@ final class ObjectsAddress {
 
   Future<Void> open() {
     vertx.eventBus().addOutboundInterceptor(shortcut);
-    if (!ownsObjects) {
-      return Future.succeededFuture();
+    if (ownsObjects) {
+      consumers.add(vertx.eventBus().consumer(OBJECTS, message -> receiveCall(message, message.body())));
+      consumers.add(vertx.eventBus().consumer(SESSIONS, message -> receiveSession(message, message.body())));
     }
-    consumers.add(vertx.eventBus().consumer(OBJECTS, message -> receiveCall(message, message.body())));
-    consumers.add(vertx.eventBus().consumer(SESSIONS, message -> receiveSession(message, message.body())));
     consumers.add(vertx.eventBus().consumer(ownSessions, message -> receiveSession(message, message.body())));
     return Future.join(consumers.stream().map(MessageConsumer::completion).toList()).mapEmpty();
   }

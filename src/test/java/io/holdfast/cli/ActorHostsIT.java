@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class ActorHostsIT {
     journal("recover", "--to", String.valueOf(delivered - 1));
   }
 
+  @StartsCluster
   @Test
   void clientsCallThemAtAHostThatDoesNotLeadAndHasNoClasses() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");

@@ -121,6 +121,9 @@ class PlainVertxClusterTest {
       Vertx leader = node();
       await(leader.deployVerticle(Actors.of(Shop.StockActor.class)).compose(id -> share(leader, "bob")), "a host");
       await(await(client, "the client").actor(Shop.Stock.class, "tea").reserve("", 2), "a call");
+      JsonObject session = await(oldest.eventBus().<JsonObject>request("holdfast.sessions",
+          new JsonObject().put("op", "open")), "a session").body();
+      await(oldest.eventBus().request(session.getString("address"), session.copy().put("op", "renew")), "its renewal");
 
       await(Host.of(oldest).orElseThrow().stop(), "the end of the host that only calls");
       await(share(oldest, "ann"), "a host on the oldest node");
