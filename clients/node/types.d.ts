@@ -1548,7 +1548,9 @@ export interface Host {
       string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms:
       number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string;
       objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: { used:
-      number; limit: number | null } })[] }>;
+      number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting: number;
+      delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } |
+      null })[] }>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
