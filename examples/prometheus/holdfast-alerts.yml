@@ -14,7 +14,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "A host refuses calls that write: its disk or its memory is full, or an event loop is blocked"
+          summary: "A host refuses calls that write: its disk or its memory is full, an event loop is blocked, or it lacks a class"
 
       - alert: HoldfastStuck
         expr: max by (reason) (holdfast_stuck{reason!="refuses_writes"}) > 0

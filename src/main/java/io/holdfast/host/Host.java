@@ -9,6 +9,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
@@ -497,10 +498,11 @@ public final class Host implements Shareable {
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
   @ApiStatus.Internal
-  public Optional<TypeModel> operationsOf(String object, String type, long incarnation) {
+  public Optional<TypeModel> operationsOf(String object, String type) {
     ObjectVerticle running = objects.running(object);
+    TypeModel ofActor = type.equals(ActorNames.type(object)) ? actors.classes().model(type) : null;
     return Optional.ofNullable(running != null ? running.runtime().type().model()
-        : service.model(new HostOperations.Created(object, type, incarnation, false)));
+        : ofActor != null ? ofActor : service.model(type));
   }
 
   /**

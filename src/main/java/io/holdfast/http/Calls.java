@@ -15,7 +15,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameJson;
@@ -135,8 +134,7 @@ final class Calls {
     call(request, "", "find", Arguments.positional(Value.of(name))).answer().onSuccess(found -> {
       String type = Handshake.text((DictValue) found, "type");
       List<Value> operations = new ArrayList<>();
-      long incarnation = ((IntValue) ((DictValue) found).get("incarnation")).value();
-      Stream.concat(host.operationsOf(name, type, incarnation).stream(), Stream.of(ObjectOperations.MODEL))
+      Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
           .flatMap(model -> model.operations().stream()).forEach(operation -> operations.add(DictValue.of(
               "name", operation.name(), "doc", operation.doc(), "reads", operation.reads(),
               "may", known.who().may(name, type, operation.name(), operation.reads()),
@@ -144,7 +142,7 @@ final class Calls {
                   "name", parameter.name(), "expects", parameter.expects(),
                   "required", parameter.absent() == null)).toList()))));
       HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type,
-          "incarnation", incarnation, "operations", Value.list(operations)));
+          "incarnation", ((DictValue) found).get("incarnation"), "operations", Value.list(operations)));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
   }
 

@@ -111,7 +111,7 @@ class ClusterMembersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1, true", "3, 2, true", "9, 3, false", "1, 1, false", ", , false"})
+  @CsvSource({"2, 1, true", "4, 3, true", "9, 4, false", "1, 1, false", ", , false"})
   void aHostBelongsToThoseWhoseMessagesItUnderstands(String latest, String least, boolean fits) {
     Config config = ClusterConfig.of(options("the secret of them all").addSeed(seed));
     Map<String, String> attributes = config.getMemberAttributeConfig().getAttributes();
