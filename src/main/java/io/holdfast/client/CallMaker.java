@@ -61,7 +61,7 @@ final class CallMaker {
    */
   Future<Object> call(Reference reference, String operation, Arguments arguments, Caller holder, CallTerms terms,
       Wait wait, boolean persists, Function<Value, ?> converter) {
-    Promise<Object> promise = promise();
+    Promise<Object> promise = promise(terms);
     long deadline = deadline(terms, wait);
     TraceContext trace = trace(operation, promise);
     CallRequest request = new CallRequest(reference, reference.begin(), operation, arguments, !wait.isNone(), persists,
@@ -91,6 +91,10 @@ final class CallMaker {
     } else {
       request.fail(HoldfastException.ofCallNotMade(found.cause()));
     }
+  }
+
+  <T> Promise<T> promise(CallTerms terms) {
+    return terms.onContext() ? promise() : Promise.promise();
   }
 
   /** Completes on the caller's context, or, if the caller has none, on the thread that brings the answer. */

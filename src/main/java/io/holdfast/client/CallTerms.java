@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.model.Guard;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings of a proxy that apply to each of its calls.
@@ -9,20 +10,28 @@ import io.holdfast.model.Guard;
  * @param cancel cancels the calls under way; null for none
  * @param guard the lock that fences the calls; null for none
  * @param guardHold knows whether the lock is lost; null if this client does not know its holder
+ * @param onContext whether the Future completes on the caller's context
+ * @param wanted whether the caller still takes a result; null if it always does
  */
-record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWatch guardHold) {
+record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWatch guardHold, boolean onContext,
+    BooleanSupplier wanted) {
   static final long DEFAULT_TIMEOUT = -1;
-  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null);
+  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null);
+  static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null);
 
   CallTerms withTimeout(long ms) {
-    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold);
+    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted);
   }
 
   CallTerms withCancel(CancelSignal signal) {
-    return new CallTerms(timeoutMs, signal, guard, guardHold);
+    return new CallTerms(timeoutMs, signal, guard, guardHold, onContext, wanted);
   }
 
   CallTerms withGuard(Guard other, HoldWatch itsHold) {
-    return new CallTerms(timeoutMs, cancel, other, itsHold);
+    return new CallTerms(timeoutMs, cancel, other, itsHold, onContext, wanted);
+  }
+
+  CallTerms withWanted(BooleanSupplier other) {
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other);
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +17,8 @@ import java.util.function.Consumer;
  * JVM asks before it removes anything ({@link #refusalOf}); any other object is told to put back what it removed.
  */
 final class ClientCall extends Call {
+  private static final String NOBODY_WAITS = "nobody waits for it any more";
+
   private final CallMaker calls;
   private final CallRequest request;
   private final boolean knowsOfLoss;
@@ -85,8 +88,12 @@ final class ClientCall extends Call {
     return misfit == null ? null : hadNoEffect(misfit);
   }
 
-  /** Converts the result. @return why the caller's class cannot hold it; null when it can */
+  /** Converts the result. @return why the caller cannot take it; null when it can */
   private String misfit(Value result) {
+    BooleanSupplier wanted = request.terms().wanted();
+    if (wanted != null && !wanted.getAsBoolean()) {
+      return NOBODY_WAITS;
+    }
     if (request.converter() != null) {
       try {
         converted = request.converter().apply(result);
@@ -112,7 +119,7 @@ final class ClientCall extends Call {
       misfit = null;
     }
     if (misfit == null && confirmation != null && request.promise().future().isComplete()) {
-      misfit = "nobody waits for it any more";
+      misfit = NOBODY_WAITS;
     }
     if (misfit != null && caller().repeatable()) {
       String why = misfit;

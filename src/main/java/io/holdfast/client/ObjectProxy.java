@@ -90,7 +90,7 @@ final class ObjectProxy implements InvocationHandler {
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     OperationModel operation = model.operation(method);
     if (operation != null) {
-      return call(operation, arguments);
+      return CallFutures.of(call(operation, arguments));
     }
     if (method.isDefault()) {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
@@ -116,9 +116,9 @@ final class ObjectProxy implements InvocationHandler {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
     boolean releases = hold != null && operation.name().startsWith("release");
-    Supplier<Future<Object>> call = () -> calls.call(reference, operation.name(), values, holder, terms,
-        wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
-        operation.answersWithData() ? operation.converter() : null).map(operation.resultReader());
+    Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, operation.name(), values, holder,
+        terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
+        operation.answersWithData() ? operation.converter() : null), operation.resultReader());
     if (hold == null) {
       return call.get();
     }

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.blocking.BlockingViews;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -72,7 +74,12 @@ import org.jetbrains.annotations.ApiStatus;
  * run and may be tried again; {@code Unknown} means that it may have run.
  *
  * <p><b>Sessions.</b> A client is one session. {@link #close} releases all locks and permits that its proxies hold.
- * Each proxy is a holder of its own: two proxies of one lock exclude each other.
+ * Each proxy is a holder of its own: two proxies of one lock exclude each other. Threads that share a proxy
+ * are one holder: a reentrant lock lets all of them in.
+ *
+ * <p><b>Blocking.</b> When {@code Future.await} times out or is interrupted, its call goes on: a {@code get} still
+ * takes the next item, and an {@code acquire} still takes the lock. Threads should use {@link #blocking}, whose waits
+ * can be given up and whose locks belong to the thread.
  */
 public final class SharedObjects implements ProxiesWithOptions {
   /** The default deadline of a call in milliseconds, counted from the end of its own wait. */
@@ -81,17 +88,21 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final Vertx vertx;
   private final CallPath path;
   private final CallMaker calls;
-  private final AtomicLong holders = new AtomicLong();
+  private final AtomicLong holders;
+  private final CallTerms terms; // of new proxies
+  private final AtomicReference<BlockingViews> blocking = new AtomicReference<>();
   private final Map<List<?>, TypeModel> models = new ConcurrentHashMap<>();
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
   private final Caller unnamed; // the holder of calls without a proxy
   private final Reference hostReference = referenceTo(new RefValue("", "host", 0));
   private final HostOperations host;
 
-  private SharedObjects(Vertx vertx, CallPath path) {
+  private SharedObjects(Vertx vertx, CallPath path, CallMaker calls, AtomicLong holders, CallTerms terms) {
     this.vertx = vertx;
     this.path = path;
-    calls = new CallMaker(vertx, path);
+    this.calls = calls;
+    this.holders = holders;
+    this.terms = terms;
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(TypeModel.of(HostOperations.class), hostReference);
   }
@@ -106,10 +117,10 @@ public final class SharedObjects implements ProxiesWithOptions {
   public static Future<SharedObjects> connect(Vertx vertx) {
     Optional<Host> there = Host.of(vertx);
     if (there.isPresent()) {
-      return Future.succeededFuture(over(vertx, new LocalPath(there.get())));
+      return CallFutures.of(Future.succeededFuture(over(vertx, new LocalPath(there.get()))));
     }
     HostOptions options = new HostOptions().setCallsOnly(vertx.isClustered());
-    return Host.start(vertx, options)
+    return CallFutures.of(Host.start(vertx, options))
         .recover(e -> Host.of(vertx).map(Future::succeededFuture).orElse(Future.failedFuture(e))) // another was faster
         .map(started -> over(vertx, new LocalPath(started)));
   }
@@ -136,7 +147,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     try {
       parsed = BridgeAddress.of(address, key);
     } catch (IllegalArgumentException e) {
-      return Future.failedFuture(new BadArguments(e.getMessage()));
+      return CallFutures.of(Future.failedFuture(new BadArguments(e.getMessage())));
     }
     return connect(vertx, parsed);
   }
@@ -147,20 +158,29 @@ public final class SharedObjects implements ProxiesWithOptions {
    * @param keyFile the file with the host's shared key: {@code holdfast serve} writes it to {@code data/authkey}
    */
   public static Future<SharedObjects> connect(Vertx vertx, String address, Path keyFile) {
-    return vertx.executeBlocking(() -> BridgeAddress.of(address, keyFile), false)
+    return CallFutures.of(vertx.executeBlocking(() -> BridgeAddress.of(address, keyFile), false))
         .recover(e -> Future.failedFuture(new BadArguments(e.getMessage())))
         .compose(parsed -> connect(vertx, parsed));
   }
 
   /** Connects to the host of another JVM as {@link #connect(Vertx, String, String)} does, with TLS or as a user. */
   public static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address) {
-    return BridgePath.connect(vertx, address).map(path -> over(vertx, path));
+    return CallFutures.map(BridgePath.connect(vertx, address), path -> over(vertx, path));
   }
 
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */
   @ApiStatus.Internal
   public static SharedObjects over(Vertx vertx, CallPath path) {
-    return new SharedObjects(vertx, path);
+    return new SharedObjects(vertx, path, new CallMaker(vertx, path), new AtomicLong(), CallTerms.NONE);
+  }
+
+  /**
+   * Returns locks, queues and maps with the interfaces of {@code java.util.concurrent}, for threads that may block.
+   * They use this client's session.
+   */
+  public BlockingViews blocking() {
+    return blocking.updateAndGet(made -> made != null ? made : new BlockingViews(
+        new BlockingClient(new SharedObjects(vertx, path, calls, holders, CallTerms.OFF_CONTEXT))));
   }
 
   // ---------------------------------------------------------------- proxies
@@ -244,11 +264,11 @@ public final class SharedObjects implements ProxiesWithOptions {
     return models.computeIfAbsent(List.of(view, List.of(valueTypes)), key -> TypeModel.of(view, valueTypes));
   }
 
-  private Object proxy(TypeModel model, Reference reference) {
+  Object proxy(TypeModel model, Reference reference) {
     Caller holder = new Caller(path.session(), "proxy-" + holders.incrementAndGet(), Call.NOT_REPEATED, 0);
     boolean canBeHeld = HoldOperations.class.isAssignableFrom(model.declaration());
     HoldWatch hold = canBeHeld ? new HoldWatch(calls.lostHolds()) : null;
-    return new ObjectProxy(calls, model, reference, holder, hold, CallTerms.NONE).newProxy();
+    return new ObjectProxy(calls, model, reference, holder, hold, terms).newProxy();
   }
 
   private static RefValue reference(HostOperations.Created created) {
@@ -335,7 +355,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return done.onFailure(recorded::fail);
+    return CallFutures.of(done.onFailure(recorded::fail));
   }
 
   /**
@@ -366,14 +386,14 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return done.onFailure(together.calls()::fail);
+    return CallFutures.of(done.onFailure(together.calls()::fail));
   }
 
   /** The reference to the object behind a proxy. References can be stored in other objects. */
   public Future<RefValue> reference(Object proxy) {
     Promise<RefValue> promise = calls.promise();
     ObjectProxy.behind(proxy).reference().await(Reference.LAST, found -> found.onComplete(promise));
-    return promise.future();
+    return CallFutures.of(promise.future());
   }
 
   // ---------------------------------------------------------------- without a declaration
@@ -388,7 +408,7 @@ public final class SharedObjects implements ProxiesWithOptions {
       try {
         values[i] = JavaValues.toValue(arguments[i]);
       } catch (IllegalArgumentException e) {
-        return Future.failedFuture(new BadArguments(object + "." + operation + ": " + e.getMessage()));
+        return CallFutures.of(Future.failedFuture(new BadArguments(object + "." + operation + ": " + e.getMessage())));
       }
     }
     return call(object, operation, Arguments.positional(values));
@@ -405,10 +425,10 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
-    Promise<Object> promise = calls.promise();
+    Promise<Object> promise = calls.promise(terms);
     calls.send(CallTarget.of(object), CallRequest.plain(operation, arguments, false, unnamed, deadline,
         Origin.current(), calls.trace(operation, promise), promise));
-    return promise.future().map(Value.class::cast);
+    return CallFutures.map(promise.future(), Value.class::cast);
   }
 
   /** The operations of the host itself: create, find and list objects, and read its status. */
@@ -488,7 +508,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    *     once. A client in the host's own JVM has no connection
    */
   public Future<SharedObjects> openAnother(long leaseMs) {
-    return path.openAnother(leaseMs).map(another -> over(vertx, another));
+    return CallFutures.map(path.openAnother(leaseMs), another -> over(vertx, another));
   }
 
   /** As {@link #openAnother(long)}. */

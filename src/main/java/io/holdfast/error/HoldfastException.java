@@ -15,15 +15,37 @@ import java.util.List;
  *   <li>{@link TooLarge}, when its message says that the call has run: only the answer was refused.
  * </ul>
  *
- * <p>The exceptions have no Java stack trace, because they are made on the host. {@link Failed#remoteStack} has that of
- * the object's code.
+ * <p>The cause of a failed Future has no Java stack trace, because it is made on the host. {@code await} and the
+ * blocking views throw a copy with the caller's stack. {@link Failed#remoteStack} has that of the object's code.
  */
 public abstract sealed class HoldfastException extends RuntimeException {
   private final ErrorCode code;
 
   HoldfastException(ErrorCode code, String message) {
-    super(message, null, false, false);
+    super(message, null, false, true);
     this.code = code;
+  }
+
+  /** Records nothing: errors such as {@link Empty} are frequent, and the host's stack tells a caller nothing. */
+  @Override
+  public Throwable fillInStackTrace() {
+    return this;
+  }
+
+  /**
+   * Returns a copy of this error with the stack of the current thread, to throw it there. This error stays as it is,
+   * because several callers may have got it.
+   */
+  public HoldfastException withCallersStack() {
+    HoldfastException copy = this instanceof Failed failed
+        ? new Failed(failed.type, getMessage(), failed.arguments, failed.remoteStack, failed.instance)
+        : of(code, getMessage());
+    copy.recordStack();
+    return copy;
+  }
+
+  private void recordStack() {
+    super.fillInStackTrace();
   }
 
   /** The error's stable number and name, which clients in other languages get, too. */

@@ -13,6 +13,9 @@ import java.util.Optional;
 /**
  * A queue of items. Its order and its limits are options.
  *
+ * <p>A {@code get} whose {@code await} timed out or was interrupted still takes the next item. Threads that may give up
+ * a wait should use {@code objects.blocking().queue(name, type)}.
+ *
  * @param <V> the class of the items
  */
 @SharedType(value = "queue", python = "Queue", doc = "A queue: first in first out, last in first out, or smallest "

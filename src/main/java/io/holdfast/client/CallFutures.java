@@ -1,0 +1,31 @@
+package io.holdfast.client;
+
+import io.vertx.core.Future;
+import java.util.function.Function;
+
+/** Makes the Futures that programs get: a {@link CallFuture} where Vert.x allows it, and otherwise a plain one. */
+final class CallFutures {
+  private static final boolean EXTENSIBLE = isExtensible();
+
+  private CallFutures() {
+  }
+
+  /** On the module path, Vert.x does not export the class of its Futures. */
+  private static boolean isExtensible() {
+    try {
+      return CallFuture.mapping(Future.succeededFuture(true), Function.<Boolean>identity()).succeeded();
+    } catch (LinkageError closed) {
+      return false;
+    }
+  }
+
+  /** As {@code source.map(mapper)}. */
+  static <S, T> Future<T> map(Future<S> source, Function<? super S, T> mapper) {
+    return EXTENSIBLE ? CallFuture.mapping(source, mapper) : source.map(mapper);
+  }
+
+  /** A Future with the same outcome. */
+  static <T> Future<T> of(Future<T> source) {
+    return EXTENSIBLE ? CallFuture.following(source) : source;
+  }
+}

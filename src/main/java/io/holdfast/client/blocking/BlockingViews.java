@@ -1,0 +1,77 @@
+package io.holdfast.client.blocking;
+
+import io.holdfast.client.BlockingClient;
+import io.holdfast.types.QueueOptions;
+import java.lang.invoke.MethodType;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentMap;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Shared objects behind the interfaces of {@code java.util.concurrent}. {@code SharedObjects.blocking()} returns this.
+ *
+ * <pre>{@code
+ * BlockingQueue<Job> jobs = objects.blocking().queue("jobs", Job.class);
+ * Job job = jobs.poll(500, TimeUnit.MILLISECONDS);
+ * }</pre>
+ *
+ * <p><b>Threads.</b> All threads may share a view. Its methods block, so they throw {@link IllegalStateException} on an
+ * event loop. Making a view does not block.
+ *
+ * <p><b>Giving up.</b> A wait that times out or is interrupted has no effect: an item that was on its way returns to
+ * its place, and a lock is released. If the interrupt comes too late for that, the method returns normally and the
+ * thread stays interrupted.
+ *
+ * <p><b>Errors</b> that the JDK's interfaces do not foresee are a {@link io.holdfast.error.HoldfastException} with the
+ * caller's stack.
+ */
+public final class BlockingViews {
+  private final BlockingClient client;
+  private final ThreadHolds lockHolds = new ThreadHolds();
+  private final ThreadHolds readHolds = new ThreadHolds();
+  private final ThreadHolds writeHolds = new ThreadHolds();
+
+  /** Programs call {@code SharedObjects.blocking()}. */
+  @ApiStatus.Internal
+  public BlockingViews(BlockingClient client) {
+    this.client = client;
+  }
+
+  /** The {@code rlock} of this name, as a fair, reentrant lock. All views of the name in this client are one lock. */
+  public FencedLock lock(String name) {
+    return new MutexView(client, name, lockHolds);
+  }
+
+  /** The {@code rwlock} of this name, as a fair, reentrant read-write lock. */
+  public FencedReadWriteLock readWriteLock(String name) {
+    return new ReadWriteView(client, name, readHolds, writeHolds);
+  }
+
+  /**
+   * The {@code queue} of this name. It takes no null. Items leave at its head only, so {@code remove(Object)} and its
+   * relatives throw {@link UnsupportedOperationException}. An iterator shows a copy of the first 10,000 items, fewer if
+   * they are large; going on from there fails with {@code TooLarge}.
+   */
+  public <E> BlockingQueue<E> queue(String name, Class<E> itemType) {
+    return queue(name, itemType, new QueueOptions());
+  }
+
+  /** As {@link #queue(String, Class)}, with options such as the capacity. */
+  public <E> BlockingQueue<E> queue(String name, Class<E> itemType, QueueOptions options) {
+    return new QueueView<>(client, name, client.objects().queue(name, boxed(itemType), options));
+  }
+
+  /**
+   * The {@code dict} of this name. It takes no null, and its keys are equal as in Python. Each operation on one key is
+   * atomic. The function of {@code compute} and its relatives runs in the calling thread, and again if somebody has
+   * changed the entry meanwhile. Iterators read page by page, in no promised order, and are weakly consistent.
+   */
+  public <K, V> ConcurrentMap<K, V> map(String name, Class<K> keyType, Class<V> valueType) {
+    return new MapView<>(client.objects(), name, boxed(keyType), boxed(valueType));
+  }
+
+  @SuppressWarnings("unchecked") // int.class is a Class<Integer>
+  private static <T> Class<T> boxed(Class<T> type) {
+    return (Class<T>) MethodType.methodType(type).wrap().returnType();
+  }
+}

@@ -1,0 +1,92 @@
+package io.holdfast.client.blocking;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.types.SharedDict;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.FloatValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.NoneValue;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Converts the keys and values of a map as a typed proxy of its dict does. */
+final class EntryValues<K, V> {
+  private final Class<K> keyType;
+  private final Class<V> valueType;
+  private final OperationModel putMany;
+  private final OperationModel set;
+  private final OperationModel get;
+  private final OperationModel copy;
+
+  EntryValues(Class<K> keyType, Class<V> valueType) {
+    this.keyType = keyType;
+    this.valueType = valueType;
+    TypeModel model = TypeModel.of(SharedDict.class, keyType, valueType);
+    putMany = model.operation("put_many");
+    set = model.operation("set");
+    get = model.operation("get");
+    copy = model.operation("copy");
+  }
+
+  /** Whether the map can have this key. */
+  boolean isKey(Object key) {
+    return keyType.isInstance(requireKey(key));
+  }
+
+  /** Goes through a map, where a list or a record becomes a tuple, as a key must. */
+  Value ofKey(Object key) {
+    Object[] arguments = {Collections.singletonMap(keyType.cast(requireKey(key)), null), Optional.empty()};
+    return ((DictValue) putMany.arguments(arguments).value(0)).entries().keySet().iterator().next();
+  }
+
+  private static Object requireKey(Object key) {
+    return Objects.requireNonNull(key, "a ConcurrentMap takes no null as a key");
+  }
+
+  Value ofValue(Object value) {
+    return set.arguments(new Object[] {null, value}).value(1);
+  }
+
+  K key(Value stored) {
+    Map<?, ?> one = (Map<?, ?>) read(copy, new DictValue(Collections.singletonMap(stored, Value.none())));
+    return keyType.cast(one.keySet().iterator().next());
+  }
+
+  /** Null for null and None. */
+  V value(Value stored) {
+    return stored == null || stored == NoneValue.NONE ? null : valueType.cast(read(get, stored));
+  }
+
+  private static Object read(OperationModel operation, Value stored) {
+    try {
+      return operation.resultObject(stored);
+    } catch (HoldfastException misfit) {
+      throw misfit.withCallersStack();
+    }
+  }
+
+  /** Equal in Java, or, for classes without {@code equals}, as values. */
+  boolean matches(Value stored, Object expected) {
+    return stored != null && expected != null && (expected.equals(value(stored))
+        || valueType.isInstance(expected) && ofValue(expected).equals(stored));
+  }
+
+  /** Such a value equals nothing, not even itself. */
+  static boolean hasNan(Value value) {
+    Collection<Value> parts = value instanceof ListValue list ? list.items()
+        : value instanceof TupleValue tuple ? tuple.items()
+        : value instanceof SetValue set ? set.members()
+        : value instanceof DictValue dict ? dict.entries().values() : Collections.emptyList();
+    return value instanceof FloatValue number && Double.isNaN(number.value())
+        || parts.stream().anyMatch(EntryValues::hasNan)
+        || value instanceof DictValue dict && dict.entries().keySet().stream().anyMatch(EntryValues::hasNan);
+  }
+}
