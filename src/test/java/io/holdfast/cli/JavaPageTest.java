@@ -24,12 +24,16 @@ class JavaPageTest {
   private static final String SURROUNDINGS = """
       import io.holdfast.bridge.*;
       import io.holdfast.client.*;
+      import io.holdfast.client.blocking.*;
       import io.holdfast.host.*;
       import io.holdfast.journal.*;
       import io.holdfast.model.*;
       import io.holdfast.types.*;
       import io.vertx.core.*;
       import java.nio.file.*;
+      import java.util.concurrent.BlockingQueue;
+      import java.util.concurrent.ConcurrentMap;
+      import java.util.concurrent.TimeUnit;
 
       class Page {
         public static class Thermometer {
