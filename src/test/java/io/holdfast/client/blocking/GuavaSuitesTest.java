@@ -37,10 +37,13 @@ class GuavaSuitesTest {
 
   @Test
   void theMapIsAConcurrentMap() {
+    List<? extends Map<String, String>> maps = names().map(name -> views.map(name, String.class, String.class))
+        .toList();
     assertPasses(900, ConcurrentMapTestSuiteBuilder.using(new TestStringMapGenerator() {
       @Override
       protected Map<String, String> create(Map.Entry<String, String>[] entries) {
-        Map<String, String> map = views.map("map-" + made++, String.class, String.class);
+        Map<String, String> map = maps.get(made++ % maps.size());
+        map.clear();
         Stream.of(entries).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
       }
@@ -51,10 +54,12 @@ class GuavaSuitesTest {
   /** Without the tests that remove an item behind the head. */
   @Test
   void theQueueIsAQueue() {
+    List<? extends Queue<String>> queues = names().map(name -> views.queue(name, String.class)).toList();
     assertPasses(150, QueueTestSuiteBuilder.using(new TestStringQueueGenerator() {
       @Override
       protected Queue<String> create(String[] items) {
-        Queue<String> queue = views.queue("queue-" + made++, String.class);
+        Queue<String> queue = queues.get(made++ % queues.size());
+        queue.clear();
         Collections.addAll(queue, items);
         return queue;
       }
@@ -63,6 +68,11 @@ class GuavaSuitesTest {
         .suppressing(Stream.<Class<?>>of(CollectionRemoveTester.class, CollectionRemoveAllTester.class,
             CollectionRetainAllTester.class).flatMap(tester -> Stream.of(tester.getDeclaredMethods())).toList())
         .createTestSuite());
+  }
+
+  /** A test may compare several collections. They are used in turn, because thousands of new ones take long. */
+  private static Stream<String> names() {
+    return Stream.of("a", "b", "c", "d");
   }
 
   private static void assertPasses(int atLeast, TestSuite suite) {
