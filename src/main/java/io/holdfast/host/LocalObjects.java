@@ -9,6 +9,7 @@ import io.holdfast.host.RestoredObject.Dormant;
 import io.holdfast.host.RestoredObject.Loaded;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
+import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
@@ -161,7 +162,9 @@ final class LocalObjects {
     } else if (shared.shortOfMemory().getAsBoolean()) {
       return new Unavailable(refused + SHORT_OF_MEMORY);
     }
-    String ofLimits = objects <= maxObjects ? quotas.admit(entry) : refusalOfCount(objects);
+    // A served host makes its pool at each start, and must start also if its journal has filled the limit.
+    String ofLimits = objects <= maxObjects || entry.name.equals(Names.WORKERS) ? quotas.admit(entry)
+        : refusalOfCount(objects);
     return ofLimits == null ? null : new TooLarge(refused + ofLimits);
   }
 

@@ -290,6 +290,7 @@ class HostedActorsTest {
     host.setLimits(new HostOptions().setMaxObjects(host.size()));
     assertThatThrownBy(() -> await(cart("4").add("tea", 1))).hasMessageContaining("limits.objects");
     assertThatThrownBy(() -> kept.make("queue", "one more")).hasMessageContaining("limits.objects");
+    assertThat(kept.make("pool", "workers").host().has("workers")).as("what serve makes at its start").isTrue();
   }
 
   @Test

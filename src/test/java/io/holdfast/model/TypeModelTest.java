@@ -47,8 +47,8 @@ class TypeModelTest {
   }
 
   @Test
-  void aMethodThatIsNotMarkedIsRefused() {
-    assertThatThrownBy(() -> TypeModel.of(HalfMarked.class)).isInstanceOf(IllegalArgumentException.class)
+  void aMethodOfADeclaredTypeThatIsNotMarkedIsRefused() {
+    assertThatThrownBy(() -> TypeModel.ofHosted(HalfMarked.class)).isInstanceOf(IllegalArgumentException.class)
         .hasMessage(HalfMarked.class.getName() + ".count is not marked @Operation, so it cannot be called; "
             + "mark it @Operation(\"what it does\"), or make it a default method");
   }
