@@ -182,6 +182,10 @@ public final class Host implements Shareable {
     return object != null && !(object.lasts() && directory.control().isPresent());
   }
 
+  VerticleObjects ofVerticles() {
+    return ofVerticles;
+  }
+
   private int countActors() {
     return actors.size();
   }
@@ -555,8 +559,9 @@ public final class Host implements Shareable {
    * Deploys an object of a declared type that the caller makes. The object lives in memory, even if the host has a
    * durable journal. Fails with {@code WrongType} if the name is taken.
    *
-   * <p>If a verticle calls this, the object ends when the verticle is undeployed. Other verticles that deploy the same
-   * class under that name share the first object, and it ends with the last of them.
+   * <p>Verticles that deploy the same class under the same name share the first object. It outlives them, until a
+   * verticle deploys it again and so replaces it. For an object that ends with its deployment, use {@link
+   * SharedVerticle}.
    */
   public <T extends SharedObject<?>> Future<HostOperations.Created> deploy(String name, Class<T> type,
       Supplier<T> factory) {
@@ -571,7 +576,7 @@ public final class Host implements Shareable {
    *
    * <p>The object lives in memory, even if the host has a durable journal, and clients cannot make others like it. If
    * they should, or if the state should be durable, register the class instead ({@link HostOptions#addType}, {@link
-   * ObjectType#ofPlainClass}) and call {@link #create}. In a verticle it ends as in {@link #deploy}.
+   * ObjectType#ofPlainClass}) and call {@link #create}. Verticles share it as in {@link #deploy}.
    *
    * @param exposed the Java names of the methods to expose; if none are given, all public methods
    * @return fails with {@code WrongType} if the name is taken

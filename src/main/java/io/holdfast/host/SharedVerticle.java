@@ -21,9 +21,11 @@ import java.util.function.Supplier;
  * there is none, it starts one with the default options.
  */
 public final class SharedVerticle implements Deployable {
+  private final String name;
   private final Function<Host, Future<?>> deployment;
 
-  private SharedVerticle(Function<Host, Future<?>> deployment) {
+  private SharedVerticle(String name, Function<Host, Future<?>> deployment) {
+    this.name = name;
     this.deployment = deployment;
   }
 
@@ -33,7 +35,7 @@ public final class SharedVerticle implements Deployable {
    * @param factory makes a new object for each deployment
    */
   public static <T extends SharedObject<?>> SharedVerticle of(String name, Class<T> type, Supplier<T> factory) {
-    return new SharedVerticle(host -> host.deploy(name, type, factory));
+    return new SharedVerticle(name, host -> host.deploy(name, type, factory));
   }
 
   /**
@@ -43,12 +45,13 @@ public final class SharedVerticle implements Deployable {
    */
   public static SharedVerticle ofPlain(String name, Object instance, String... exposed) {
     String[] methods = exposed.clone();
-    return new SharedVerticle(host -> host.deployPlain(name, instance, methods));
+    return new SharedVerticle(name, host -> host.deployPlain(name, instance, methods));
   }
 
   /** Fails with {@code WrongType} if another object has the name. */
   @Override
   public Future<?> deploy(Context context) {
-    return Host.start(context.owner(), new HostOptions()).compose(deployment::apply);
+    return Host.start(context.owner(), new HostOptions())
+        .compose(host -> deployment.apply(host).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
   }
 }

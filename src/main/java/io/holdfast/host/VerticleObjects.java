@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The objects that verticles have deployed. Such an object is a resource of its verticle, as a server is: instances and
- * deployments that give the same name and class share the first object, and it ends with the last of them. Thread-safe.
+ * The objects that verticles have deployed. Instances and deployments that give the same name and class share the first
+ * object, as they would share a server. When the last of them is undeployed, the next deployment replaces the object.
+ * Until then it stays, unless it is that of a {@link SharedVerticle}. Thread-safe.
  */
 final class VerticleObjects {
   /** The object is gone at once. Without a leader, nobody takes the news that its name is free. */
@@ -33,8 +34,9 @@ final class VerticleObjects {
   private static final class Deployed {
     private final Class<?> type;
     private final Promise<Created> made = Promise.promise();
-    private final Promise<Void> dropped = Promise.promise();
-    private final Set<ContextInternal> verticles = new HashSet<>(); // guarded as above; empty while it is dropped
+    private final Set<ContextInternal> verticles = new HashSet<>(); // this and the rest: guarded as above
+    private boolean endsWithThem;
+    private Promise<Void> dropped; // null until it is being dropped
 
     Deployed(Class<?> type) {
       this.type = type;
@@ -58,7 +60,9 @@ final class VerticleObjects {
     synchronized (this) {
       before = byName.get(name);
       boolean isInUse = before != null && !before.verticles.isEmpty() && lives(name, before);
-      if (isInUse && (before.type != type || before.verticles.contains(verticle))) {
+      // A verticle that is deployed again may have its classes from another loader.
+      boolean isOther = before != null && !before.type.getName().equals(type.getName());
+      if (isInUse && before.verticles.contains(verticle) || isOther && lives(name, before)) {
         return before.made.future().transform(made -> make.get()); // which says that the name is taken
       }
       own = isInUse ? before : new Deployed(type);
@@ -67,7 +71,7 @@ final class VerticleObjects {
     }
     verticle.closeFuture().add(closed -> release(name, own, verticle).onComplete(done -> closed.succeed()));
     if (own != before) {
-      whenDropped(before).compose(free -> make.get()).onComplete(own.made);
+      (before == null ? Future.succeededFuture() : drop(name, before)).compose(free -> make.get()).onComplete(own.made);
     }
     Promise<Created> answer = verticle.promise();
     own.made.future().map(made -> own != before ? made : new Created(name, made.type(), made.incarnation(), false))
@@ -75,8 +79,9 @@ final class VerticleObjects {
     return answer.future();
   }
 
-  private synchronized Future<Void> whenDropped(Deployed before) {
-    return before != null && before.verticles.isEmpty() ? before.dropped.future() : Future.succeededFuture();
+  /** The object of this name is dropped when the last of its verticles is undeployed. */
+  synchronized void endWithVerticles(String name) {
+    byName.get(name).endsWithThem = true;
   }
 
   /** A client may have dropped it. */
@@ -90,9 +95,21 @@ final class VerticleObjects {
   private Future<Void> release(String name, Deployed object, ContextInternal verticle) {
     synchronized (this) {
       object.verticles.remove(verticle);
-      if (!object.verticles.isEmpty()) {
+      if (!object.verticles.isEmpty() || !object.endsWithThem && lives(name, object)) {
         return Future.succeededFuture();
       }
+    }
+    return drop(name, object);
+  }
+
+  /** Completes when the name is free. */
+  private Future<Void> drop(String name, Deployed object) {
+    Promise<Void> dropped = Promise.promise();
+    synchronized (this) {
+      if (object.dropped != null) {
+        return object.dropped.future();
+      }
+      object.dropped = dropped;
     }
     object.made.future().compose(made -> {
       if (!lives(name, object)) {
@@ -106,8 +123,8 @@ final class VerticleObjects {
       synchronized (this) {
         byName.remove(name, object);
       }
-      object.dropped.complete();
+      dropped.complete();
     });
-    return object.dropped.future();
+    return dropped.future();
   }
 }

@@ -81,15 +81,15 @@ class DeployedFromVerticleTest {
     Deployable verticle = sharing(new HostOptions().setData(data), "visits", Visits::new);
     for (int round = 0; round < 2; round++) {
       String id = join(vertx.deployVerticle(verticle));
-      assertThat(request("visits", "count")).isEqualTo(1);
+      assertThat(request("visits", "count")).as("a new object").isEqualTo(1);
       join(vertx.undeploy(id));
-      assertIsGone("visits");
+      assertThat(request("visits", "count")).as("which stays").isEqualTo(2);
     }
     join(vertx.close()); // before its directory is removed
   }
 
   @Test
-  void instancesAndDeploymentsShareTheHostAndTheObjectUntilTheLastIsUndeployed(@TempDir Path data) {
+  void instancesAndDeploymentsShareTheHostAndTheObject(@TempDir Path data) {
     Supplier<Deployable> verticle = () -> sharing(new HostOptions().setData(data), "visits", Visits::new);
     String first = join(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
     String second = join(vertx.deployVerticle(verticle.get()));
@@ -97,7 +97,8 @@ class DeployedFromVerticleTest {
     join(vertx.undeploy(first));
     assertThat(request("visits", "count")).isEqualTo(2);
     join(vertx.undeploy(second));
-    assertIsGone("visits");
+    join(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
+    assertThat(request("visits", "count")).isEqualTo(1);
     join(vertx.close());
   }
 
@@ -110,7 +111,7 @@ class DeployedFromVerticleTest {
     join(vertx.eventBus().request(session.getString("address"), session.copy().put("op", "renew")));
     Host host = Host.of(vertx).orElseThrow();
     join(join(SharedObjects.connect(vertx)).host().create("counter", Optional.empty(), DictValue.of()));
-    join(LocalCluster.until(vertx, "its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 0));
+    join(LocalCluster.until(vertx, "its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 1));
   }
 
   @Test
@@ -122,6 +123,17 @@ class DeployedFromVerticleTest {
         .hasCauseInstanceOf(WrongType.class);
     assertThatThrownBy(() -> join(Host.start(vertx, new HostOptions()))).hasMessageContaining("has a host already");
     assertThat(request("visits", "count")).isEqualTo(1);
+  }
+
+  @Test
+  void theObjectOfAChildVerticleEndsWithTheLastParent() {
+    Deployable parent = context -> vertx.deployVerticle(SharedVerticle.ofPlain("visits", new Visits()));
+    String first = join(vertx.deployVerticle(parent));
+    String second = join(vertx.deployVerticle(parent));
+    join(vertx.undeploy(first));
+    assertThat(request("visits", "count")).isEqualTo(1);
+    join(vertx.undeploy(second));
+    assertIsGone("visits");
   }
 
   @Test
