@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.value.IntValue;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
@@ -46,7 +47,8 @@ final class PlainTraffic {
     this.options = options;
     this.principal = principal;
     context = connection.loop().context();
-    bus = context.owner().eventBus();
+    Vertx vertx = context.owner(); // VertxInternal.eventBus has another signature in Vert.x 5.0
+    bus = vertx.eventBus();
   }
 
   boolean mayRead() {

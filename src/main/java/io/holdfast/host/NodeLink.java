@@ -96,7 +96,7 @@ final class NodeLink {
   Future<Void> register() {
     return context.<Void>future(promise -> context.runOnContext(queued -> {
       MessageConsumer<Buffer> before = consumer;
-      consumer = context.owner().eventBus().consumer(ADDRESS_PREFIX + nodeId, this::receive);
+      consumer = vertx.eventBus().consumer(ADDRESS_PREFIX + nodeId, this::receive);
       consumer.completion().onComplete(promise);
       if (before != null) {
         consumer.completion().onSuccess(done -> before.unregister());

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.MessageProducer;
@@ -28,7 +29,8 @@ final class Outbox {
   Outbox(ContextInternal context, String address, String from, BiConsumer<Buffer, Throwable> notSent) {
     this.context = context;
     this.notSent = notSent;
-    producer = context.owner().eventBus().sender(address, new DeliveryOptions().addHeader(FROM_HEADER, from));
+    Vertx vertx = context.owner(); // VertxInternal.eventBus has another signature in Vert.x 5.0
+    producer = vertx.eventBus().sender(address, new DeliveryOptions().addHeader(FROM_HEADER, from));
   }
 
   /** Callable from any thread. */

@@ -137,7 +137,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   private void firstTurn() {
     // Made here, because a consumer ends with the verticle on whose context it was made.
-    consumer = context.owner().eventBus().localConsumer(ADDRESS_PREFIX + runtime.name());
+    consumer = vertx().eventBus().localConsumer(ADDRESS_PREFIX + runtime.name());
     runtime.begin();
     hasBegun = true;
     count();

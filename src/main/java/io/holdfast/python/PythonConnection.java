@@ -27,6 +27,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
@@ -105,9 +106,18 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     openedMs = setup.clock().nowMs();
   }
 
+  /** By its name, because the method's return type differs between the supported versions of Vert.x. */
+  private void onMessage(Handler<Object> handler) {
+    try {
+      NetSocketInternal.class.getMethod("messageHandler", Handler.class).invoke(socket, handler);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of Vert.x is not supported; use one that docs/java.md names", e);
+    }
+  }
+
   /** @param full why it must go away at once; null when it is welcome */
   void open(HoldfastException full) {
-    socket.messageHandler(this::received);
+    onMessage(this::received);
     socket.closeHandler(gone -> closed());
     socket.exceptionHandler(broken -> { }); // the close follows
     socket.shutdownHandler(soon -> stop());

@@ -74,6 +74,8 @@ class JavaArtifactIT {
         + "<artifactId>vertx-stack-depchain</artifactId><version>" + OLDEST_VERTX + "</version><type>pom</type>"
         + "<scope>import</scope></dependency></dependencies></dependencyManagement>");
     assertThat(directory.resolve("target/dependency/vertx-core-" + OLDEST_VERTX + ".jar")).exists();
+    assertThat(OlderVertx.missingMethods(Path.of("target/holdfast.jar"), directory.resolve("target/dependency")))
+        .isEmpty();
   }
 
   @Test
