@@ -218,11 +218,11 @@ final class HostedActors implements ActorHost {
   @Override
   public void deliver(Call message, boolean onlyHere) {
     if (!directory.decides() || !router.isOpen()) {
-      message.fail(new Unavailable("this host does not lead now"));
+      message.fail(new Unavailable("this host does not lead now; the leader sends the message again"));
     } else if (!onlyHere) {
       router.call(message);
     } else if (!router.callHere(message)) {
-      message.fail(new Unavailable("its target is not at this host"));
+      message.fail(new Unavailable("its target is not at this host; the message is sent again"));
     }
   }
 

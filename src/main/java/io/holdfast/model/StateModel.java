@@ -190,7 +190,7 @@ public final class StateModel {
   private Failed cannotBeKept(Throwable why) {
     return new Failed("TypeError", "the state of " + type.getName() + " cannot be kept: "
         + (why instanceof StackOverflowError ? "it contains itself or is nested too deep" : reason(why))
-        + "; change what state() returns");
+        + "; change what state() returns, or what an actor gives to setState()");
   }
 
   private static String reason(Throwable why) {
