@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Leadership.Term;
 import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.ReplicatedLog;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.Clock;
@@ -256,7 +257,8 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
 
   /** First the other nodes say what they have, so that no name is given twice and no living session ends. */
   private void takeOver(Term term) {
-    OptionalLong ofLog = group == null ? OptionalLong.of(0) : group.ownTerm();
+    OptionalLong ofLog = group == null ? OptionalLong.of(0)
+        : group.ownTerm().stream().mapToLong(ReplicatedLog.Term::number).findAny();
     if (term.isOver() || ofLog.isEmpty()) { // else the others would follow this node instead of the next leader
       return;
     }

@@ -4,7 +4,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.journal.ClusterJournal;
-import io.holdfast.journal.ClusterJournal.Voter;
+import io.holdfast.journal.ReplicatedLog.Voter;
 import io.holdfast.journal.Protocol;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;

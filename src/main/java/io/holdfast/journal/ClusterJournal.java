@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -53,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * that it has, and the last voter can be alone again.
  */
 @SuppressWarnings("deprecation") // its former name
-public sealed class ClusterJournal implements Journal permits GroupJournal {
+public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal {
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
   private static final long LOOK_FOR_ROOM_MS = 200;
   private static final long LOOK_FOR_OWNER_MS = 20;
@@ -91,15 +90,6 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   private volatile String unreadable; // why the log cannot be read; null if it can be
   private volatile RaftServer server; // null before the start
   private volatile int port; // 0 until others can connect
-
-  /**
-   * How far a voter is.
-   *
-   * @param index the last entry that it is known to have; -1 if only the owner knows
-   */
-  @ApiStatus.Internal
-  public record Voter(String id, boolean owns, long index) {
-  }
 
   ClusterJournal(JournalOptions options, Surroundings surroundings, String host, ClusterIdentity identity,
       JournalDirectory directory) {
@@ -218,7 +208,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     return following == null ? RaftLog.INVALID_LOG_INDEX : following.lastOnDisk();
   }
 
-  /** Why this host cannot keep a copy of the objects now; empty if it can. */
+  @Override
   public Optional<String> problem() {
     Throwable why = failure.get();
     return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
@@ -226,8 +216,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
         : room.forCalls() ? Optional.empty() : Optional.of("its disk is full");
   }
 
-  /** Why this host cannot read the log, which no waiting mends; empty if it can. */
   @ApiStatus.Internal
+  @Override
   public Optional<String> unreadable() {
     return Optional.ofNullable(unreadable);
   }
@@ -261,7 +251,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     @Override
     public Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException {
       head.follow(replayed);
-      return new Ownership(division, term, this, replayed);
+      return new Ownership(division, new Term(term, List.of()), this, head, replayed);
     }
 
     @Override
@@ -273,14 +263,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     }
 
     @Override
-    public RecordQueue queue(Ownership term) {
-      return new RecordQueue(patient, surroundings.burst(), term, room, term.term(), head,
-          options.getWaitingBytes());
-    }
-
-    @Override
-    public LogHead head() {
-      return head;
+    public RecordQueue queue(long term, RecordQueue.Submission submission) {
+      return new RecordQueue(patient, surroundings.burst(), submission, room, term, head, options.getWaitingBytes());
     }
 
     /**
@@ -396,7 +380,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   @Override
   public Journal current() {
     Ownership owner = owner();
-    return owner == null ? this : owner;
+    return owner == null ? this : owner.journal();
   }
 
   /** Fails unless this host owns the log. */
@@ -404,26 +388,26 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   @Override
   public Future<Void> append(JournalRecord record, ReplyContext context) {
     Ownership owner = owner();
-    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.append(record, context);
+    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.journal().append(record, context);
   }
 
   @Override
   public Future<Void> confirmRead() {
     Ownership owner = owner();
-    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.confirmRead();
+    return owner == null ? Future.failedFuture(new Unavailable(refusal())) : owner.journal().confirmRead();
   }
 
   @Override
   public String refusal() {
     Ownership owner = owner();
     return owner == null ? "this host does not own the objects of the cluster now; try again in a moment"
-        : owner.refusal();
+        : owner.journal().refusal();
   }
 
   @Override
   public String refusal(boolean less) {
     Ownership owner = owner();
-    return owner == null ? refusal() : owner.refusal(less);
+    return owner == null ? refusal() : owner.journal().refusal(less);
   }
 
   @Override
@@ -436,7 +420,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     return head.protocol();
   }
 
-  /** All voters read this protocol, so this host writes it when it owns the log. */
+  @Override
   public void raise(int protocol) {
     if (head.raise(protocol)) {
       log.info("all hosts that vote read protocol {}, so the log is written in it from now on", protocol);
@@ -466,33 +450,33 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
   public Future<JournalCopy> copy() {
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
-        : owner.confirmRead().compose(owns ->
+        : owner.journal().confirmRead().compose(owns ->
             JournalCopy.of(options.getDirectory(), owner.queue(), () -> stored, patient, snapshotter));
   }
 
   // ---------------------------------------------------------------- the voters
 
-  /** The name of this host among the voters. It never changes. */
+  @Override
   public String id() {
     return file.voter().isEmpty() ? file.node() : file.voter();
   }
 
-  /** Whether this host votes, or did so once. */
+  @Override
   public boolean hasVoted() {
     return file.begun();
   }
 
-  /** The id of the cluster that the log belongs to; empty for a host that is no voter yet. */
+  @Override
   public String cluster() {
     return file.cluster();
   }
 
-  /** The address on which this voter listens for the others. */
+  @Override
   public String host() {
     return host;
   }
 
-  /** The port at which it does; 0 before the start. */
+  @Override
   public int port() {
     return port;
   }
@@ -502,6 +486,15 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     VoterAddresses.set(voter, new InetSocketAddress(host, port));
   }
 
+  @ApiStatus.Internal
+  @Override
+  public void found(String voter, String itsHost, int itsPort, boolean isBack) {
+    setAddress(voter, itsHost, itsPort);
+    if (isBack) {
+      isBack(voter);
+    }
+  }
+
   /** The voter was away, and is there again. Returns at once. */
   public void isBack(String voter) {
     if (!voter.equals(id())) {
@@ -509,12 +502,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     }
   }
 
-  /**
-   * Makes this host a voter.
-   *
-   * @param cluster the id of the cluster
-   * @param voters the first voters, the same at each of them; none if this host waits until the owner makes it one
-   */
+  @Override
   public Future<Void> begin(String cluster, List<String> voters) {
     return on(worker, () -> {
       file = file.inCluster(options.getDirectory(), cluster, id());
@@ -536,7 +524,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     CompletableFuture.runAsync(() -> { }, forgetter).join(); // so that nothing is forgotten which is read after this
   }
 
-  /** Stops to follow the log, because this host has lost its vote. The files stay: {@link #begin} continues them. */
+  @Override
   public Future<Void> leave() {
     return on(worker, () -> {
       if (isFollowing()) {
@@ -569,7 +557,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     });
   }
 
-  /** Whether this host has a log. */
+  @Override
   public boolean isVoter() {
     return failure.get() != null || isFollowing();
   }
@@ -591,26 +579,26 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     }
   }
 
-  /** The term in which this host owns the log, or has owned it last; terms ascend from owner to owner. */
+  @Override
   public long term() {
     return division().map(division -> division.getInfo().getCurrentTerm()).orElse(0L);
   }
 
-  /** The term in which this host is the leader; empty if it is not. {@link #term} may be that of the next leader. */
   @ApiStatus.Internal
-  public OptionalLong ownTerm() {
+  @Override
+  public Optional<Term> ownTerm() {
     Ownership owner = owner();
-    return owner == null ? OptionalLong.empty() : OptionalLong.of(owner.term());
+    return owner == null ? Optional.empty() : Optional.of(owner.term());
   }
 
-  /** Whether this host has replayed everything that the owner had stored a moment ago. */
+  @Override
   public boolean isCurrent() {
     List<Voter> voters = voters();
     long owner = voters.stream().filter(Voter::owns).mapToLong(Voter::index).max().orElse(Long.MAX_VALUE);
     return voters.stream().anyMatch(voter -> voter.id().equals(id()) && voter.index() >= owner);
   }
 
-  /** Whether a majority of voters, as far as this one knows, follows an owner. */
+  @Override
   public boolean hasOwner() {
     return division().map(division -> division.getInfo().getLeaderId() != null).orElse(failure.get() != null);
   }
@@ -620,8 +608,8 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     return division.getInfo().getLifeCycleState().isRunning();
   }
 
-  /** The voters, as far as this host knows; empty if it has no log. */
   @ApiStatus.Internal
+  @Override
   public List<Voter> voters() {
     return division().filter(ClusterJournal::hasStarted).map(division -> {
       RaftPeerId owner = division.getInfo().getLeaderId();
@@ -633,34 +621,29 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     }).orElse(List.of());
   }
 
-  /** Changes who votes. Fails unless this host owns the log. Raft allows one change at a time. */
+  @Override
   public Future<Void> setVoters(List<String> voters) {
     return on(patient, () -> server.setConfigurationAsync(new SetConfigurationRequest(self, server.getId(), group,
         requests.incrementAndGet(), SetConfigurationRequest.Arguments.newBuilder().setServersInNewConf(peers(voters))
             .build()))).compose(ClusterJournal::reply);
   }
 
-  /**
-   * The first step of a hand-over: this host answers no more reads by its lease. So the other voters may {@link #allow}
-   * another one to take over at once.
-   *
-   * @return the term of this host
-   */
+  @Override
   public long endLease() {
     Ownership owner = owner();
     if (owner == null) {
       throw new Unavailable(refusal());
     }
-    owner.endLease();
-    return owner.term();
+    owner.journal().endLease();
+    return owner.term().number();
   }
 
-  /** The owner of that term has ended its lease, and wants that voter to be the next owner. */
+  @Override
   public void allow(String voter, long term) {
     guard.allow(voter, term);
   }
 
-  /** Hands the log over to another voter, after everything that was appended is stored, unless the disk is full. */
+  @Override
   public Future<Void> handOver(String voter) {
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
@@ -698,7 +681,7 @@ public sealed class ClusterJournal implements Journal permits GroupJournal {
     return on(worker, () -> {
       Ownership owner = owner();
       if (owner != null) {
-        owner.end("the host has stopped; connect to another host, or try again later");
+        owner.journal().end("the host has stopped; connect to another host, or try again later");
       }
       if (server != null) {
         closeRatis();

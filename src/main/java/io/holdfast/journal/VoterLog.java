@@ -231,10 +231,11 @@ final class VoterLog extends BaseStateMachine implements StateMachineStorage {
     leads = false;
     Ownership before = owner;
     if (before != null) {
+      before.term().end();
       owner = null;
       replica.disown();
       forgetting = CompletableFuture.runAsync(() -> {
-        before.end("another host owns the objects now");
+        before.journal().end("another host owns the objects now");
         replica.begin();
       }, worker);
     }
