@@ -87,7 +87,7 @@ public final class Cluster {
   }
 
   private static Future<Vertx> leaveIfRefused(Vertx vertx) {
-    Optional<String> refusal = memberOf(vertx).flatMap(member -> new ClusterMembers(member).refusal());
+    Optional<String> refusal = memberOf(vertx).flatMap(member -> new ClusterMembers(vertx, member).refusal());
     return refusal.isEmpty() ? Future.succeededFuture(vertx)
         : vertx.close().transform(left -> Future.failedFuture(new Denied(refusal.get())));
   }

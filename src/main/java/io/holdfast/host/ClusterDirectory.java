@@ -9,7 +9,9 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Leadership.Term;
-import io.holdfast.journal.ClusterJournal;
+import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
 import io.holdfast.journal.ReplicatedLog;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
@@ -20,8 +22,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -76,15 +75,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private record Waiting(Call call, boolean repeats, boolean mayHaveRun, long untilMs) {
   }
 
-  private final Vertx vertx;
   private final String nodeId;
-  private final ContextInternal context;
-  private final Clock clock;
-  private final ClusterMembers members;
+  private final Scheduler clock;
+  private final Membership members;
   private final NodeLink link;
   private final ClusterNodes nodes;
   private final Optional<ClusterControl> control;
-  private final ClusterJournal group; // null if this node is no voter
+  private final ReplicatedLog group; // null if this node is no voter
   private final HostOptions options;
   private final ObjectPlaces places;
   private final Leadership leadership;
@@ -100,7 +97,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private long checkedMs;
   private long refreshedMs;
   private long relievedMs;
-  private long check = -1;
+  private Clock.Timer check = () -> { };
   private Runnable whenOwning = () -> { };
   private Router router;
   private LocalObjects objects;
@@ -108,19 +105,17 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   private ClusterSessions sessions;
 
   /** @param group the journal of a voter; null for other nodes */
-  ClusterDirectory(Vertx vertx, ContextInternal context, String nodeId, ClusterMembers members, HostOptions options,
-      ClusterJournal group) {
-    this.vertx = vertx;
-    this.context = context;
+  ClusterDirectory(String nodeId, ReplicatedLog group, Membership members, Transport transport, Scheduler clock,
+      HostOptions options) {
     this.nodeId = nodeId;
     this.members = members;
     this.group = group;
     this.options = options;
-    clock = new ContextClock(context);
+    this.clock = clock;
     leadership = new Leadership(nodeId, this::rescue);
     places = new ObjectPlaces(nodeId, node -> members.nodes().contains(node));
-    link = new NodeLink(vertx, context, nodeId, node -> members.nodes().contains(node), clock);
-    nodes = new ClusterNodes(nodeId, link, members, options, group, new ClusterNodes.Listener() {
+    link = new NodeLink(transport, nodeId, node -> members.nodes().contains(node), clock);
+    nodes = new ClusterNodes(nodeId, link, members, options, group, clock, new ClusterNodes.Listener() {
       @Override
       public void met(String node, String itsOwner) {
         if (group == null && leadership.isElected()) {
@@ -173,13 +168,13 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       return Future.succeededFuture(Value.none());
     });
     heardOfOwnerMs = clock.nowMs();
-    return link.open(this::receive).compose(open -> nodes.open(vertx)).onSuccess(open ->
-        check = vertx.setPeriodic(CHECK_EVERY_MS, tick -> context.runOnContext(queued -> check())));
+    return link.open(this::receive).compose(open -> nodes.open()).onSuccess(open ->
+        check = clock.every(CHECK_EVERY_MS, this::check));
   }
 
   @Override
   public void whenOwning(Runnable task) {
-    context.runOnContext(queued -> {
+    clock.run(() -> {
       whenOwning = task;
       if (decides()) {
         task.run();
@@ -228,7 +223,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   public void changed(boolean ownsNow) {
     if (ownsNow) {
       Term term = leadership.elect();
-      context.runOnContext(queued -> takeOver(term));
+      clock.run(() -> takeOver(term));
     } else {
       leadership.stepDown();
     }
@@ -273,11 +268,11 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
     for (String node : nodes.others()) {
       Future<Void> said = introduce(node);
       all.add(said);
-      first.add(node.equals(latestOwner) ? said.timeout(INTRODUCTION_OF_FORMER_MS, TimeUnit.MILLISECONDS) : said);
+      first.add(node.equals(latestOwner) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
     }
     introduced = Future.join(all).mapEmpty();
-    Future.join(first).timeout(INTRODUCTIONS_MS, TimeUnit.MILLISECONDS).onComplete(done ->
-        context.runOnContext(queued -> {
+    clock.atMost(INTRODUCTIONS_MS, Future.join(first)).onComplete(done ->
+        clock.run(() -> {
           if (ownerTerm == announced && leadership.serve(term)) {
             sendTo(nodeId);
             log.info("this host owns the objects of the cluster now");
@@ -473,7 +468,7 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
       return Future.failedFuture(new Unavailable("this host does not own them now; try again in a moment"));
     }
     return Future.succeededFuture().compose(begun -> nodes.announce(voter)).compose(told -> group.handOver(voter))
-        .onFailure(e -> context.runOnContext(queued -> {
+        .onFailure(e -> clock.run(() -> {
           if (leadership.serve(before)) {
             sendTo(nodeId);
           }
@@ -761,9 +756,9 @@ final class ClusterDirectory implements Directory, KeptState.OwnerListener {
   @Override
   public Future<Void> close() {
     closed = true;
-    vertx.cancelTimer(check);
+    check.stop();
     ready.tryFail(new Unavailable("this host has left the cluster"));
     giveUpAll();
-    return nodes.close(vertx).compose(done -> link.close()).onComplete(done -> giveUpAll());
+    return nodes.close().compose(done -> link.close()).onComplete(done -> giveUpAll());
   }
 }

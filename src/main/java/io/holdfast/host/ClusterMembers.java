@@ -5,7 +5,10 @@ import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.holdfast.host.cluster.Membership;
 import io.holdfast.journal.Protocol;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,9 @@ import org.slf4j.LoggerFactory;
  * everywhere, such as the secret. Members with other fingerprints are ignored, and say themselves what is wrong.
  * Thread-safe.
  */
-final class ClusterMembers {
+final class ClusterMembers implements Membership {
+  /** The check by which members show that their cluster has no log. */
+  static final String KIND = "kind of cluster";
   private static final Logger log = LoggerFactory.getLogger(ClusterMembers.class);
   private static final String NODE_ID = "__vertx.nodeId";
   private static final String CHECK = "holdfast.check.";
@@ -32,11 +37,13 @@ final class ClusterMembers {
   private static final String PROTOCOL = "holdfast.protocol";
   private static final String LEAST_PROTOCOL = "holdfast.protocol.least";
 
+  private final Vertx vertx;
   private final HazelcastInstance hazelcast;
   private volatile List<String> nodes = List.of();
-  private UUID listening;
+  private volatile UUID listening;
 
-  ClusterMembers(HazelcastInstance hazelcast) {
+  ClusterMembers(Vertx vertx, HazelcastInstance hazelcast) {
+    this.vertx = vertx;
     this.hazelcast = hazelcast;
     refresh();
   }
@@ -52,9 +59,9 @@ final class ClusterMembers {
         .setAttribute(LEAST_PROTOCOL, String.valueOf(Protocol.OWN.least()));
   }
 
-  /** Calls the task whenever a member has come or gone, on a thread of Hazelcast. Blocks for a moment. */
-  void listen(Runnable changed) {
-    listening = hazelcast.getCluster().addMembershipListener(new MembershipAdapter() {
+  @Override
+  public Future<Void> listen(Runnable changed) {
+    MembershipAdapter listener = new MembershipAdapter() {
       @Override
       public void memberAdded(MembershipEvent event) {
         difference(event.getMember()).ifPresent(other -> log.warn("refused the host at {}: it has another {}",
@@ -68,18 +75,22 @@ final class ClusterMembers {
         refresh();
         changed.run();
       }
+    };
+    return vertx.executeBlocking(() -> {
+      listening = hazelcast.getCluster().addMembershipListener(listener);
+      refresh(); // some may have come before it listened
+      return null;
     });
-    refresh(); // some may have come before it listened
   }
 
-  void stop() {
-    if (listening != null) {
-      hazelcast.getCluster().removeMembershipListener(listening);
-    }
+  @Override
+  public Future<Void> close() {
+    return vertx.executeBlocking(() -> listening != null && hazelcast.getCluster().removeMembershipListener(listening))
+        .mapEmpty();
   }
 
-  /** The ids of the members that belong together with this one, the oldest first. This one is among them. */
-  List<String> nodes() {
+  @Override
+  public List<String> nodes() {
     return nodes;
   }
 
@@ -88,20 +99,20 @@ final class ClusterMembers {
         .map(member -> member.getAttribute(NODE_ID)).filter(Objects::nonNull).toList();
   }
 
-  /** Where the node is in the cluster, as host:port; empty if it is no member. */
-  String address(String node) {
+  @Override
+  public String address(String node) {
     return hazelcast.getCluster().getMembers().stream().filter(member -> node.equals(member.getAttribute(NODE_ID)))
         .map(member -> member.getAddress().getHost() + ":" + member.getAddress().getPort()).findFirst().orElse("");
   }
 
-  /** Whether the node is a member that has this check. */
-  boolean shows(String node, String check) {
+  @Override
+  public boolean isWithoutLog(String node) {
     return hazelcast.getCluster().getMembers().stream()
-        .anyMatch(member -> node.equals(member.getAttribute(NODE_ID)) && checks(member).containsKey(check));
+        .anyMatch(member -> node.equals(member.getAttribute(NODE_ID)) && checks(member).containsKey(KIND));
   }
 
-  /** Whether the program of each member has made its Vert.x itself, and so none has a secret. */
-  boolean areAllPlain() {
+  @Override
+  public boolean areAllPlain() {
     return hazelcast.getCluster().getMembers().stream().allMatch(member -> checks(member).isEmpty());
   }
 

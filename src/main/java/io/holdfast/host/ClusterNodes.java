@@ -3,9 +3,12 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
-import io.holdfast.journal.ClusterJournal;
-import io.holdfast.journal.ReplicatedLog.Voter;
+import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Protocol;
+import io.holdfast.journal.ReplicatedLog;
+import io.holdfast.journal.ReplicatedLog.Voter;
+import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -13,7 +16,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,9 +101,9 @@ final class ClusterNodes {
 
   private final String nodeId;
   private final NodeLink link;
-  private final ClusterMembers members;
+  private final Membership members;
   private final HostOptions options;
-  private final ClusterJournal group;
+  private final ReplicatedLog group;
   private final Listener listener;
   private final Map<String, Node> nodes = new ConcurrentHashMap<>(); // the others
   private final Map<String, Node> away = new ConcurrentHashMap<>(); // voters that have left, by their names
@@ -111,13 +112,15 @@ final class ClusterNodes {
   private int looks;
   private boolean closed;
   private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
-  private long timer = -1;
+  private final Scheduler clock;
+  private Clock.Timer timer = () -> { };
   private Future<Void> lastChange = Future.succeededFuture();
   private volatile String refusal; // why this host may not take part; null if it may
 
   /** @param group the journal of a host that can vote; null for other nodes */
-  ClusterNodes(String nodeId, NodeLink link, ClusterMembers members, HostOptions options, ClusterJournal group,
-      Listener listener) {
+  ClusterNodes(String nodeId, NodeLink link, Membership members, HostOptions options, ReplicatedLog group,
+      Scheduler clock, Listener listener) {
+    this.clock = clock;
     this.nodeId = nodeId;
     this.link = link;
     this.members = members;
@@ -146,7 +149,7 @@ final class ClusterNodes {
             group.isVoter() ? group.protocol() : 0, owner, problem().orElse(""));
   }
 
-  Future<Void> open(Vertx vertx) {
+  Future<Void> open() {
     link.answer(GOODBYE, (from, arguments) -> {
       link.run(() -> left(from)); // after this answer
       return Future.succeededFuture(Value.none());
@@ -167,30 +170,24 @@ final class ClusterNodes {
       }
       return Future.succeededFuture(Value.none());
     });
-    timer = vertx.setPeriodic(LOOK_EVERY_MS, tick -> link.run(this::look));
-    return vertx.executeBlocking(() -> {
-      members.listen(() -> link.run(this::look));
-      return null;
-    }).onSuccess(listening -> link.run(this::look)).mapEmpty();
+    timer = clock.every(LOOK_EVERY_MS, this::look);
+    return members.listen(() -> link.run(this::look)).onSuccess(listening -> link.run(this::look)).mapEmpty();
   }
 
   /** Tells the others, because this node stays a member for as long as its Vert.x lives. Callable from any thread. */
-  Future<Void> close(Vertx vertx) {
-    vertx.cancelTimer(timer);
+  Future<Void> close() {
+    timer.stop();
     Promise<Void> quiet = Promise.promise();
     link.run(() -> {
       closed = true; // no hello may follow the goodbye
       quiet.complete();
     });
     return quiet.future().compose(now -> heard(others().stream().map(node -> link.ask(node, GOODBYE)).toList()))
-        .compose(heard -> vertx.executeBlocking(() -> {
-          members.stop();
-          return null;
-        }));
+        .compose(heard -> members.close());
   }
 
-  private static Future<Void> heard(List<Future<Value>> told) {
-    return Future.join(told).timeout(ANNOUNCEMENT_MS, TimeUnit.MILLISECONDS).<Void>mapEmpty().otherwiseEmpty();
+  private Future<Void> heard(List<Future<Value>> told) {
+    return clock.atMost(ANNOUNCEMENT_MS, Future.join(told));
   }
 
   // ---------------------------------------------------------------- who is there
@@ -256,13 +253,10 @@ final class ClusterNodes {
       log.debug("{}: {} says {}", nodeId, node, said);
     }
     if (group != null && !said.voter.isEmpty()) {
-      ClusterJournal.setAddress(said.voter, said.host, said.port);
+      group.found(said.voter, said.host, said.port, before == null);
     }
     if (before == null) {
       log.info("the host at {} is in the cluster", said.address);
-    }
-    if (before == null && group != null && !said.voter.isEmpty()) {
-      group.isBack(said.voter);
     }
     listener.met(node, said.owner);
   }

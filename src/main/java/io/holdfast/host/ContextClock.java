@@ -1,10 +1,10 @@
 package io.holdfast.host;
 
-import io.holdfast.object.Clock;
+import io.holdfast.host.link.Scheduler;
 import io.vertx.core.internal.ContextInternal;
 
 /** The machine's monotonic clock, with timers on one context. */
-final class ContextClock implements Clock {
+final class ContextClock implements Scheduler {
   private final ContextInternal context;
 
   ContextClock(ContextInternal context) {
@@ -14,6 +14,16 @@ final class ContextClock implements Clock {
   @Override
   public long nowMs() {
     return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public void run(Runnable task) {
+    context.runOnContext(queued -> task.run());
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return context.inThread();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.host.cluster.Membership;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,8 +16,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class FormerHosts {
-  /** The check by which members show that they are such hosts. */
-  static final String CHECK = "kind of cluster";
   /** In place of the id of the cluster's log. */
   static final String NO_LOG = "";
   /** In place of what the status says about votes. */
@@ -30,17 +29,17 @@ public final class FormerHosts {
 
   /** The options of such a host. They still need the file, which says the port. */
   public static ClusterOptions options(String host) {
-    return new ClusterOptions(host, 0, NO_SECRET).addCheck(CHECK, "0.1");
+    return new ClusterOptions(host, 0, NO_SECRET).addCheck(ClusterMembers.KIND, "0.1");
   }
 
   /** Then the event bus is that of plain Vert.x, so that programs which only have the file can use it. */
   static boolean isOne(ClusterOptions options) {
-    return options.getChecks().containsKey(CHECK);
+    return options.getChecks().containsKey(ClusterMembers.KIND);
   }
 
   /** Whether a host without a journal is one of these now. A program's host is, unless it finds others to follow. */
-  static boolean includes(String nodeId, HostOptions options, ClusterMembers members, ClusterNodes nodes) {
-    return !options.isCallsOnly() && (members.shows(nodeId, CHECK)
+  static boolean includes(String nodeId, HostOptions options, Membership members, ClusterNodes nodes) {
+    return !options.isCallsOnly() && (members.isWithoutLog(nodeId)
         || options.getExpectedVoters() == 0 && members.areAllPlain() && !nodes.hasMetVoter());
   }
 
@@ -49,12 +48,12 @@ public final class FormerHosts {
    *
    * @param leads whether it does
    */
-  static boolean shouldLead(String nodeId, boolean leads, ClusterMembers members, ClusterNodes nodes) {
+  static boolean shouldLead(String nodeId, boolean leads, Membership members, ClusterNodes nodes) {
     List<String> otherHosts = nodes.otherHosts();
     Stream<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
         .filter(otherHosts::contains);
-    if (members.shows(nodeId, CHECK)) {
-      return older.noneMatch(node -> members.shows(node, CHECK));
+    if (members.isWithoutLog(nodeId)) {
+      return older.noneMatch(node -> members.isWithoutLog(node));
     }
     // An old member may start its host late. The leader stays then, because it has the actors.
     return leads ? older.noneMatch(nodes::claimsToLead) : nodes.claimant().isEmpty() && older.findAny().isEmpty();

@@ -44,10 +44,9 @@ final class HeapGuard {
   }
 
   /** The guard of this JVM's heap, of which so many percent may be used. */
-  static HeapGuard ofThisHeap(int percent, LongSupplier nowMs, Supplier<Future<?>> collect) {
-    Runtime runtime = Runtime.getRuntime();
-    return new HeapGuard(runtime.maxMemory(), runtime.maxMemory() / 100 * (100 - percent),
-        () -> runtime.totalMemory() - runtime.freeMemory(), nowMs, collect);
+  static HeapGuard ofThisHeap(int percent, LongSupplier usedBytes, LongSupplier nowMs, Supplier<Future<?>> collect) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    return new HeapGuard(heapBytes, heapBytes / 100 * (100 - percent), usedBytes, nowMs, collect);
   }
 
   /** How many bytes may be in use. */

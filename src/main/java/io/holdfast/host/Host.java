@@ -1,14 +1,14 @@
 package io.holdfast.host;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.ClusterJournal;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.journal.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;
@@ -17,6 +17,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectsInUse;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.Time;
 import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.History;
@@ -33,9 +34,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.lang.invoke.MethodHandles;
-import java.math.BigInteger;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,6 @@ public final class Host implements Shareable {
   /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
   private static final long LONGEST_HAND_OVER_MS = 10_000;
   private static final long SAY_AFTER_MS = 3_000;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Drops objects when the host is short of memory. */
   public interface Relief {
@@ -106,14 +104,12 @@ public final class Host implements Shareable {
   private final SessionTable sessions;
   private final Metrics metrics;
   private final Router router;
-  private final Clock clock;
+  private final Scheduler clock;
   private final HeapGuard heap;
   private final FrameMemory frameMemory;
   private final ObjectsAddress address;
   private final VerticleObjects ofVerticles;
-  private final long sweep;
-  private final long idleSweep;
-  private final long sampling;
+  private final List<Clock.Timer> chores;
   private final long anonymousIdleMs;
   private final Journal journal;
   private final KeptState kept;
@@ -123,16 +119,19 @@ public final class Host implements Shareable {
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
-  private Host(Vertx vertx, HostOptions options, Path data, KnownTypes types, Directory directory) {
+  private Host(Vertx vertx, HostOptions options, Path data, KnownTypes types, Platform platform) {
     this.data = data;
     this.vertx = vertx;
     this.options = options;
-    this.directory = directory;
     journal = options.getJournal();
-    clock = new ContextClock(((VertxInternal) vertx).createEventLoopContext());
-    heap = HeapGuard.ofThisHeap(HEAP_PERCENT, clock::nowMs, this::collectGarbage);
+    clock = platform.clock();
+    directory = platform.network().<Directory>map(network -> new ClusterDirectory(network.nodeId(),
+        journal instanceof ReplicatedLog log ? log : null, network.members(), network.transport(), clock, options))
+        .orElseGet(() -> new LoneDirectory(journal.node().orElseGet(() -> UUID.randomUUID().toString()),
+            this::hasEntrances));
+    heap = HeapGuard.ofThisHeap(HEAP_PERCENT, platform.usedHeap(), clock::nowMs, this::collectGarbage);
     frameMemory = new FrameMemory(heap, clock);
-    sessions = new SessionTable(clock, () -> directory.nodeId() + "/" + randomId(), Host::randomSecret,
+    sessions = new SessionTable(clock, () -> directory.nodeId() + "/" + platform.newId(), platform::newSecret,
         options.getMaxSessions(), options.getLongestLeaseMs(), journal);
     metrics = new Metrics(clock);
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
@@ -142,38 +141,42 @@ public final class Host implements Shareable {
     }
     this.types = types;
     ObjectsInUse inUse = new ObjectsInUse();
-    ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(), sessions,
-        options.getLimits(), heap::isFull, metrics::meter, inUse, new UnfitStates(), this::dropped, this::client);
+    ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
+        new Time(clock::nowMs, clock::wallMs), sessions, options.getLimits(), heap::isFull, metrics::meter, inUse,
+        new UnfitStates(), this::dropped, this::client);
     objects = new LocalObjects(vertx, shared, options.getMaxObjects(), this::countActors);
     objects.setQuotas(options.getQuotas());
     actors = new HostedActors(vertx, shared, objects, directory);
     stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
-    StandIns standIns = new StandIns(objects, directory, Host::randomId, clock);
+    StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
     kept = new KeptState(types, shared, sessions, objects, standIns, actors);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
-    service = new HostService(options, types, objects, actors, directory, Host::randomId, standIns,
+    service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
     router = new Router(objects, actors, directory, service, sessions);
     actors.connect(router, service);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
-    sweep = vertx.setPeriodic(SessionTable.SWEEP_EVERY_MS, tick -> {
-      sessions.sweep();
-      rates.measure(clock.nowMs());
-      if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
-        relieve(true);
-      }
-    });
-    sampling = vertx.setPeriodic(History.SAMPLE_EVERY_MS, tick -> overview.sample());
     anonymousIdleMs = options.getAnonymousIdleMs();
-    idleSweep = vertx.setPeriodic(Math.max(100, anonymousIdleMs / 4),
-        tick -> {
-          sessions.attachedHere().forEach(session -> session.made().forEach(this::touch));
-          service.dropIdle(clock.nowMs() - anonymousIdleMs);
-        });
+    chores = List.of(clock.every(SessionTable.SWEEP_EVERY_MS, () -> sweep(rates)),
+        clock.every(History.SAMPLE_EVERY_MS, overview::sample),
+        clock.every(Math.max(100, anonymousIdleMs / 4), this::dropIdle));
+  }
+
+  private void sweep(CallRates rates) {
+    sessions.sweep();
+    rates.measure(clock.nowMs());
+    if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
+      relieve(true);
+    }
+  }
+
+  private void dropIdle() {
+    sessions.attachedHere().forEach(session -> session.made().forEach(this::touch));
+    service.dropIdle(clock.nowMs() - anonymousIdleMs);
   }
 
   /** A durable object of a cluster does not count: it may move to another host while a message is on its way. */
@@ -263,18 +266,19 @@ public final class Host implements Shareable {
     if (((VertxInternal) vertx).closeFuture().isClosed()) {
       return Future.failedFuture(new Unavailable("this Vert.x instance is closed; use another"));
     }
+    return start(vertx, options, starting, Platform.of(vertx));
+  }
+
+  /** As above, on that platform. */
+  @ApiStatus.Internal
+  public static Future<Host> start(Vertx vertx, HostOptions options, Consumer<Host> starting, Platform platform) {
     HostOptions own = new HostOptions(options);
-    Optional<HazelcastInstance> member = vertx.isClustered() // else Hazelcast may be missing: it is optional
-        ? Cluster.memberOf(vertx) : Optional.empty();
-    if (member.isPresent() && (own.getData() != null || own.getJournal() instanceof DiskJournal)) {
+    if (platform.network().isPresent() && (own.getData() != null || own.getJournal() instanceof DiskJournal)) {
       return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
           + "DiskJournal would belong to it alone"));
     }
     return offEventLoop(vertx, () -> prepare(own)).compose(types -> {
-      Directory directory = member.isPresent() ? inCluster(vertx, own, member.get())
-          : new LoneDirectory(own.getJournal().node().orElseGet(() -> UUID.randomUUID().toString()),
-              () -> of(vertx).filter(Host::hasEntrances).isPresent());
-      Host host = new Host(vertx, own, options.getData(), types, directory);
+      Host host = new Host(vertx, own, options.getData(), types, platform);
       Future<Host> started = host.begin().onComplete(host.ready);
       starting.accept(host);
       return started;
@@ -305,12 +309,6 @@ public final class Host implements Shareable {
     return types;
   }
 
-  private static Directory inCluster(Vertx vertx, HostOptions options, HazelcastInstance member) {
-    VertxInternal internal = (VertxInternal) vertx;
-    return new ClusterDirectory(vertx, internal.createEventLoopContext(), internal.clusterManager().getNodeId(),
-        new ClusterMembers(member), options, options.getJournal() instanceof ClusterJournal group ? group : null);
-  }
-
   private Future<Host> begin() {
     ((VertxInternal) vertx).addCloseHook(closeHook);
     if (vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).putIfAbsent(SHARED_MAP, this) != null) {
@@ -322,7 +320,7 @@ public final class Host implements Shareable {
       kept.tell(cluster);
       objects.serve(); // objects in memory; the owner has the others
       router.open();
-      started = (journal instanceof ClusterJournal ? journal.start(kept) : Future.<Void>succeededFuture())
+      started = (journal instanceof ReplicatedLog ? journal.start(kept) : Future.<Void>succeededFuture())
           .compose(running -> cluster.connect(router, objects, actors, sessions, this::needed));
     } else {
       started = journal.start(kept).onSuccess(read -> router.open());
@@ -692,29 +690,16 @@ public final class Host implements Shareable {
   }
 
   private Future<Void> end() {
-    vertx.cancelTimer(sweep);
-    vertx.cancelTimer(idleSweep);
-    vertx.cancelTimer(sampling);
+    chores.forEach(Clock.Timer::stop);
     stopWatchingClasses.run();
     sessions.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
-    Future<Void> handedOver = directory.handOver().timeout(LONGEST_HAND_OVER_MS, TimeUnit.MILLISECONDS);
-    return handedOver.otherwiseEmpty().eventually(() -> { // without it, the others elect an owner
+    return clock.atMost(LONGEST_HAND_OVER_MS, directory.handOver()).eventually(() -> { // else the others elect one
       router.close();
       return address.close();
     }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
         .compose(ended -> directory.close())
         .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
-  }
-
-  private static String randomId() {
-    return new BigInteger(130, RANDOM).toString(32);
-  }
-
-  private static byte[] randomSecret() {
-    byte[] secret = new byte[32];
-    RANDOM.nextBytes(secret);
-    return secret;
   }
 }

@@ -57,7 +57,7 @@ final class HostedActors implements ActorHost {
 
   HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory) {
     classes = ActorClasses.of(vertx);
-    loops = Loop.allOf(vertx);
+    loops = Loop.allOf(vertx, services.time());
     this.services = services;
     this.objects = objects;
     this.directory = directory;

@@ -3,17 +3,15 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeLink {
   private static final Logger log = LoggerFactory.getLogger(NodeLink.class);
-  private static final String ADDRESS_PREFIX = "holdfast.host.";
   /** How often calls under way are looked over, and how old they are when the other side is asked about them. */
   static final long CHECK_EVERY_MS = 1_000;
 
@@ -50,22 +47,19 @@ final class NodeLink {
     Future<Value> answer(String from, List<Value> arguments);
   }
 
-  private final Vertx vertx;
-  private final ContextInternal context;
+  private final Transport transport;
   private final String nodeId;
   private final Predicate<String> isMember;
-  private final Clock clock;
+  private final Scheduler clock;
   private final Map<String, RemoteNode> nodes = new ConcurrentHashMap<>();
   private final Map<String, Topic> topics = new HashMap<>();
   private final AtomicLong ids = new AtomicLong(); // never used twice, also when a node leaves and comes back
   private Consumer<NodeCall> receiver;
-  private MessageConsumer<Buffer> consumer;
-  private long checks = -1;
+  private Clock.Timer checks = () -> { };
   private volatile boolean closed;
 
-  NodeLink(Vertx vertx, ContextInternal context, String nodeId, Predicate<String> isMember, Clock clock) {
-    this.vertx = vertx;
-    this.context = context;
+  NodeLink(Transport transport, String nodeId, Predicate<String> isMember, Scheduler clock) {
+    this.transport = transport;
     this.nodeId = nodeId;
     this.isMember = isMember;
     this.clock = clock;
@@ -79,7 +73,7 @@ final class NodeLink {
   /** @param calls runs the calls of other nodes */
   Future<Void> open(Consumer<NodeCall> calls) {
     receiver = calls;
-    checks = vertx.setPeriodic(CHECK_EVERY_MS, tick -> context.runOnContext(queued -> check()));
+    checks = clock.every(CHECK_EVERY_MS, this::check);
     return register();
   }
 
@@ -94,25 +88,18 @@ final class NodeLink {
 
   /** Registers this node's address again: the cluster may have lost it. Nothing is missed meanwhile. */
   Future<Void> register() {
-    return context.<Void>future(promise -> context.runOnContext(queued -> {
-      MessageConsumer<Buffer> before = consumer;
-      consumer = vertx.eventBus().consumer(ADDRESS_PREFIX + nodeId, this::receive);
-      consumer.completion().onComplete(promise);
-      if (before != null) {
-        consumer.completion().onSuccess(done -> before.unregister());
-      }
-    }));
+    return clock.ask(() -> transport.listen(this::receive));
   }
 
   /** Stops sending and receiving. Calls under way fail. */
   Future<Void> close() {
-    vertx.cancelTimer(checks);
+    checks.stop();
     closed = true;
-    return context.<Void>future(promise -> context.runOnContext(queued -> {
+    return clock.ask(() -> {
       nodes.values().forEach(remote -> remote.left("this node"));
       nodes.clear();
-      (consumer == null ? Future.<Void>succeededFuture() : consumer.unregister()).onComplete(promise);
-    }));
+      return transport.close();
+    });
   }
 
   // ---------------------------------------------------------------- asking others
@@ -153,7 +140,7 @@ final class NodeLink {
 
   /** Runs the task on the link's context. */
   void run(Runnable task) {
-    context.runOnContext(queued -> task.run());
+    clock.run(task);
   }
 
   /** Another node owns the cluster's objects now. The parameters are those of {@link RemoteNode#moved}. */
@@ -166,8 +153,8 @@ final class NodeLink {
 
   private RemoteNode remote(String node) {
     RemoteNode remote = nodes.get(node);
-    return remote != null ? remote : nodes.computeIfAbsent(node, id -> new RemoteNode(id, nodeId, context,
-        ADDRESS_PREFIX + id, ids, clock, isMember));
+    return remote != null ? remote : nodes.computeIfAbsent(node, id -> new RemoteNode(id, nodeId, transport,
+        ids, clock, isMember));
   }
 
   /** The node has left the cluster: what is under way to it fails, what it had under way here is cancelled. */
@@ -180,13 +167,7 @@ final class NodeLink {
 
   // ---------------------------------------------------------------- answering others
 
-  private void receive(Message<Buffer> message) {
-    String from = message.headers().get(Outbox.FROM_HEADER);
-    Buffer body = message.body();
-    if (from == null || body == null) {
-      log.warn("{}: a message without sender or body was dropped", nodeId);
-      return;
-    }
+  private void receive(String from, Buffer body) {
     try {
       LinkMessage.readAll(body, clock.nowMs(), frame -> receive(from, frame));
     } catch (BadLength e) {

@@ -4,12 +4,13 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.wire.FrameOutput.FrameTooLong;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,17 +81,16 @@ final class RemoteNode {
   /**
    * @param node the id of the other node
    * @param nodeId the id of this node
-   * @param address the other node's address on the event bus
    * @param ids gives the numbers of calls
    */
-  RemoteNode(String node, String nodeId, ContextInternal context, String address, AtomicLong ids, Clock clock,
+  RemoteNode(String node, String nodeId, Transport transport, AtomicLong ids, Scheduler clock,
       Predicate<String> isMember) {
     this.node = node;
     this.nodeId = nodeId;
     this.ids = ids;
     this.clock = clock;
     this.isMember = isMember;
-    outbox = new Outbox(context, address, nodeId, this::notSent);
+    outbox = new Outbox(clock, message -> transport.send(node, message).onFailure(e -> notSent(message, e)));
   }
 
   /** The id of the other node. */
@@ -223,7 +223,7 @@ final class RemoteNode {
     incoming.clear();
   }
 
-  /** The event bus has not written the message, at least not whole: the other node cannot have read it. */
+  /** The transport has not written the message, at least not whole: the other node cannot have read it. */
   private void notSent(Buffer frames, Throwable why) {
     log.debug("{}: {} bytes to {} were not sent: {}", nodeId, frames.length(), node, why.toString());
     int end;

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import io.vertx.core.internal.ContextInternal;
 
 /** An event loop of Vert.x. */
-record ContextLoop(ContextInternal context) implements Loop, ContextReplies {
+record ContextLoop(ContextInternal context, Time time) implements Loop, ContextReplies {
   @Override
   public void run(Runnable task) {
     HandoffBatch.to(context.nettyEventLoop(), () -> context.dispatch(task));
@@ -33,7 +33,12 @@ record ContextLoop(ContextInternal context) implements Loop, ContextReplies {
 
   @Override
   public long nowMs() {
-    return System.nanoTime() / 1_000_000;
+    return time.nowMs();
+  }
+
+  @Override
+  public long wallMs() {
+    return time.wallMs();
   }
 
   @Override

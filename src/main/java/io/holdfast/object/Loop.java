@@ -31,11 +31,11 @@ public interface Loop extends Clock {
   }
 
   /** One for each event loop of a Vert.x instance. */
-  static List<Loop> allOf(Vertx vertx) {
+  static List<Loop> allOf(Vertx vertx, Time time) {
     VertxInternal internal = (VertxInternal) vertx;
     List<Loop> loops = new ArrayList<>();
     internal.nettyEventLoopGroup().forEach(loop -> loops.add(new ContextLoop(internal.contextBuilder()
-        .withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop((EventLoop) loop).build())));
+        .withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop((EventLoop) loop).build(), time)));
     return loops;
   }
 }

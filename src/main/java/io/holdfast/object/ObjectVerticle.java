@@ -82,14 +82,15 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * @param drop takes an object out of its host, see {@link ObjectEnvironment#drop}
    * @param clients makes an object a client of others, see {@link ObjectEnvironment#client}
    */
-  public record ObjectServices(Journal journal, Journal forgetting, SessionLedger sessions, ObjectLimits limits,
-      BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse, UnfitStates unfit,
-      Function<ObjectVerticle, Future<Void>> drop, Function<ObjectVerticle, ? extends ObjectClient> clients) {
+  public record ObjectServices(Journal journal, Journal forgetting, Time time, SessionLedger sessions,
+      ObjectLimits limits, BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse,
+      UnfitStates unfit, Function<ObjectVerticle, Future<Void>> drop,
+      Function<ObjectVerticle, ? extends ObjectClient> clients) {
 
     /** For objects that are read from a journal, and never called. */
     public static ObjectServices ofNoHost() {
       Journal nowhere = new MemoryJournal(() -> 0);
-      return new ObjectServices(nowhere, nowhere, SessionLedger.NONE, new ObjectLimits(), () -> false,
+      return new ObjectServices(nowhere, nowhere, Time.MACHINE, SessionLedger.NONE, new ObjectLimits(), () -> false,
           type -> CallMeter.NONE, new ObjectsInUse(), new UnfitStates(),
           object -> Future.failedFuture(new Unavailable("no host runs")), object -> null);
     }
@@ -408,7 +409,12 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   @Override
   public long nowMs() {
-    return System.nanoTime() / 1_000_000;
+    return shared.time().nowMs();
+  }
+
+  @Override
+  public long wallMs() {
+    return shared.time().wallMs();
   }
 
   @Override

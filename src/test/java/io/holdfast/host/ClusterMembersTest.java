@@ -60,7 +60,7 @@ class ClusterMembersTest {
   }
 
   private static ClusterMembers members(Vertx vertx) {
-    return new ClusterMembers(Cluster.memberOf(vertx).orElseThrow());
+    return new ClusterMembers(vertx, Cluster.memberOf(vertx).orElseThrow());
   }
 
   /** So they do while the halves of a cluster that was cut in two come together again. */
@@ -76,7 +76,7 @@ class ClusterMembersTest {
   @Test
   void aHostWithTheSameSettingsBelongsToTheOthers() {
     AtomicInteger changes = new AtomicInteger();
-    first.listen(changes::incrementAndGet);
+    await(first.listen(changes::incrementAndGet), "a listener");
     Vertx vertx = join(options("the secret of them all"));
     ClusterMembers second = members(vertx);
     await(LocalCluster.until(vertx, "both see each other", Duration.ofSeconds(60),
@@ -85,7 +85,7 @@ class ClusterMembersTest {
     await(vertx.close(), "the end of the second");
     await(LocalCluster.until(STARTED.get(0), "the second has left", Duration.ofSeconds(60),
         () -> first.nodes().size() == 1), "membership");
-    first.stop();
+    await(first.close(), "the end of the listener");
   }
 
   private static void isRefused(ClusterOptions options, String why) {
@@ -131,7 +131,7 @@ class ClusterMembersTest {
     HazelcastInstance plain = Hazelcast.newHazelcastInstance(config);
     try {
       assertThat(members(STARTED.get(0)).nodes()).contains("plain");
-      assertThat(new ClusterMembers(plain).nodes()).contains("plain").hasSizeGreaterThan(1);
+      assertThat(new ClusterMembers(null, plain).nodes()).contains("plain").hasSizeGreaterThan(1);
     } finally {
       plain.shutdown();
     }

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.BusTransport;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
@@ -50,7 +51,7 @@ class NodeLinkTest {
 
   private NodeLink link(String node) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-    NodeLink link = new NodeLink(vertx, context, node, other -> true, new ContextClock(context));
+    NodeLink link = new NodeLink(new BusTransport(vertx, node), node, other -> true, new ContextClock(context));
     link.answer("echo", (from, arguments) -> Future.succeededFuture(Value.list(arguments)));
     await(link.open(call -> {
       received.add(call);
@@ -207,7 +208,7 @@ class NodeLinkTest {
   void anAnswerThatCannotLeaveIsSentAgain() {
     TestCall asked = new TestCall("queue", "get", Caller.anonymous(), Call.NO_DEADLINE);
     vertx.eventBus().send("holdfast.host.answering", LinkMessage.call(7, asked, 0),
-        new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "deaf"));
+        new DeliveryOptions().addHeader("from", "deaf"));
     arrived(1).succeed(Value.of("an item"));
     await(answering.ask("answering", "echo"), "the link's context, behind the sending");
     List<Value> answers = new CopyOnWriteArrayList<>();
@@ -225,7 +226,7 @@ class NodeLinkTest {
         message.body().length())));
     String sent = "{\"type\":\"sing\",\"id\":7}";
     vertx.eventBus().send("holdfast.host.answering", Buffer.buffer().appendInt(sent.length()).appendString(sent),
-        new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "later"));
+        new DeliveryOptions().addHeader("from", "later"));
     await(LocalCluster.until(vertx, "an answer", Duration.ofSeconds(60), () -> !answers.isEmpty()), "the answer");
     assertThat(answers).containsExactly("{\"type\":\"unknown_type\",\"id\":7,\"of\":\"sing\"}");
   }
@@ -235,7 +236,7 @@ class NodeLinkTest {
     TestCall call = new TestCall("queue", "put", Caller.anonymous(), Call.NO_DEADLINE);
     vertx.eventBus().<Buffer>consumer("holdfast.host.earlier", message -> LinkMessage.readAll(message.body(), 0,
         frame -> vertx.eventBus().send("holdfast.host.asking", LinkMessage.unknownType(frame.id, frame.type),
-            new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "earlier"))));
+            new DeliveryOptions().addHeader("from", "earlier"))));
     asking.forward("earlier", call, NodeLink.failing(call));
     assertThatThrownBy(() -> await(call.answer(), "the answer")).isInstanceOf(Unavailable.class)
         .hasMessageContaining("update that host");
@@ -250,7 +251,7 @@ class NodeLinkTest {
         Buffer.buffer().appendInt(12).appendString("{\"type\":\"x\"}"),
         Buffer.buffer().appendInt(5).appendString("[2,\"]"), Buffer.buffer().appendInt(4).appendString("null"),
             Buffer.buffer()));
-    DeliveryOptions from = new DeliveryOptions().addHeader(Outbox.FROM_HEADER, "asking");
+    DeliveryOptions from = new DeliveryOptions().addHeader("from", "asking");
     hostile.forEach(body -> vertx.eventBus().send("holdfast.host.answering", body, from));
     vertx.eventBus().send("holdfast.host.answering", Buffer.buffer());
     assertThat(await(asking.ask("answering", "echo", Value.of(1)), "an answer after them"))

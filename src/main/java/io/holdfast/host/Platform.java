@@ -1,0 +1,52 @@
+package io.holdfast.host;
+
+import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.link.BusTransport;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What a host takes from outside, besides its journal. A simulation passes in its own, so that a seed decides all.
+ *
+ * @param random gives ids and secrets; thread-safe
+ * @param usedHeap the bytes that are allocated now
+ * @param network empty without a cluster
+ */
+@ApiStatus.Internal
+public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Optional<Network> network) {
+  /** How the node of this id finds and reaches the others. */
+  public record Network(String nodeId, Membership members, Transport transport) {
+  }
+
+  /** That of a real machine. */
+  static Platform of(Vertx vertx) {
+    VertxInternal internal = (VertxInternal) vertx;
+    Optional<Network> network = !vertx.isClustered() ? Optional.empty() // then Hazelcast may be missing: it is optional
+        : Cluster.memberOf(vertx).map(member -> {
+          String nodeId = internal.clusterManager().getNodeId();
+          return new Network(nodeId, new ClusterMembers(vertx, member), new BusTransport(vertx, nodeId));
+        });
+    Runtime jvm = Runtime.getRuntime();
+    return new Platform(new ContextClock(internal.createEventLoopContext()), new SecureRandom(),
+        () -> jvm.totalMemory() - jvm.freeMemory(), network);
+  }
+
+  /** An id that nobody can guess. */
+  String newId() {
+    return new BigInteger(130, random).toString(32);
+  }
+
+  byte[] newSecret() {
+    byte[] secret = new byte[32];
+    random.nextBytes(secret);
+    return secret;
+  }
+}

@@ -1,0 +1,60 @@
+package io.holdfast.host.link;
+
+import io.holdfast.kit.history.Outcome.Refused;
+import io.netty.channel.ConnectTimeoutException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.net.ConnectException;
+import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries messages over the clustered event bus, where each node listens at {@code holdfast.host.<nodeId>}. */
+@ApiStatus.Internal
+public final class BusTransport implements Transport {
+  public static final String ADDRESS_PREFIX = "holdfast.host.";
+  static final String FROM_HEADER = "from";
+  private static final Logger log = LoggerFactory.getLogger(BusTransport.class);
+
+  private final EventBus bus;
+  private final String nodeId;
+  private final DeliveryOptions fromHere;
+  private MessageConsumer<Buffer> consumer;
+
+  public BusTransport(Vertx vertx, String nodeId) {
+    bus = vertx.eventBus();
+    this.nodeId = nodeId;
+    fromHere = new DeliveryOptions().addHeader(FROM_HEADER, nodeId);
+  }
+
+  /** The former consumer stays until the new one is registered, so that nothing is missed. */
+  @Override
+  public Future<Void> listen(BiConsumer<String, Buffer> receiver) {
+    MessageConsumer<Buffer> before = consumer;
+    consumer = bus.consumer(ADDRESS_PREFIX + nodeId, message -> {
+      String from = message.headers().get(FROM_HEADER);
+      if (from == null || message.body() == null) {
+        log.warn("{}: a message without sender or body was dropped", nodeId);
+      } else {
+        receiver.accept(from, message.body());
+      }
+    });
+    return before == null ? consumer.completion() : consumer.completion().onSuccess(done -> before.unregister());
+  }
+
+  @Override
+  public Future<Void> send(String node, Buffer message) {
+    return bus.<Buffer>sender(ADDRESS_PREFIX + node, fromHere).write(message).recover(e -> Future.failedFuture(
+        e instanceof ConnectException && !(e instanceof ConnectTimeoutException) ? new Refused(e.getMessage()) : e));
+  }
+
+  @Override
+  public Future<Void> close() {
+    return consumer == null ? Future.succeededFuture() : consumer.unregister();
+  }
+}

@@ -1,0 +1,55 @@
+package io.holdfast.host.link;
+
+import io.holdfast.object.Clock;
+import io.micrometer.core.instrument.Timer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The clock of a host, and the one thread on which the core of its cluster runs. Timers fire on that thread. Callable
+ * from any thread.
+ */
+@ApiStatus.Internal
+public interface Scheduler extends Clock {
+  /** Runs the task on the thread, never inside this call. Tasks run in the order in which they were given. */
+  void run(Runnable task);
+
+  /** Whether the caller is on the thread. */
+  boolean isCurrent();
+
+  /** Runs the task on the thread, and gives its outcome. */
+  default <T> Future<T> ask(Supplier<Future<T>> task) {
+    Promise<T> done = Promise.promise();
+    run(() -> Future.succeededFuture().compose(now -> task.get()).onComplete(done));
+    return done.future();
+  }
+
+  /** Completes on the thread when the future is complete, with whatever outcome, or after that time at the latest. */
+  default Future<Void> atMost(long ms, Future<?> future) {
+    Promise<Void> over = Promise.promise();
+    Timer timer = after(ms, over::tryComplete);
+    future.onComplete(done -> run(() -> {
+      timer.stop();
+      over.tryComplete();
+    }));
+    return over.future();
+  }
+
+  /** Runs the task again and again, with this pause in between. */
+  default Timer every(long pauseMs, Runnable task) {
+    AtomicBoolean stopped = new AtomicBoolean();
+    after(pauseMs, new Runnable() {
+      @Override
+      public void run() {
+        if (!stopped.get()) {
+          after(pauseMs, this); // first, because the task may throw
+          task.run();
+        }
+      }
+    });
+    return () -> stopped.set(true);
+  }
+}

@@ -1,0 +1,18 @@
+package io.holdfast.object;
+
+import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The two times of a {@link Clock}, without its timers. Thread-safe. */
+@ApiStatus.Internal
+public record Time(LongSupplier monotonic, LongSupplier wall) {
+  public static final Time MACHINE = new Time(() -> System.nanoTime() / 1_000_000, System::currentTimeMillis);
+
+  long nowMs() {
+    return monotonic.getAsLong();
+  }
+
+  long wallMs() {
+    return wall.getAsLong();
+  }
+}
