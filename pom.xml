@@ -519,7 +519,7 @@
             <version>3.12.0</version>
             <configuration>
               <sourcepath>${documented.sources}</sourcepath>
-              <excludePackageNames>io.holdfast.cli:io.holdfast.demo:io.holdfast.pickle</excludePackageNames>
+              <excludePackageNames>io.holdfast.cli:io.holdfast.demo:io.holdfast.pickle:io.holdfast.host.*:io.holdfast.journal.*</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

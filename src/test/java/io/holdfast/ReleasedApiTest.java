@@ -9,6 +9,7 @@ import japicmp.model.AccessModifier;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
 import java.io.File;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -66,8 +67,10 @@ class ReleasedApiTest {
     return OWN_CLASS.matcher(signature.replace('/', '.')).results().allMatch(found -> api.contains(found.group()));
   }
 
+  /** A method of a superclass is judged there, where it is known whether it is internal. */
   private static void note(List<String> broken, String name, JApiCompatibility part) {
     part.getCompatibilityChanges().stream().filter(change -> !change.isBinaryCompatible())
+        .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_REMOVED_IN_SUPERCLASS)
         .forEach(change -> broken.add(name + ": " + change.getType()));
   }
 }

@@ -1,8 +1,8 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.QuotaAccount;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.holdfast.actor;
 
-import io.holdfast.journal.SinceProtocol;
+import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -10,7 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Leadership.Term;
 import io.holdfast.journal.ClusterJournal;
-import io.holdfast.journal.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.Clock;

@@ -5,7 +5,7 @@ import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import io.holdfast.journal.Protocol;
+import io.holdfast.journal.format.Protocol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

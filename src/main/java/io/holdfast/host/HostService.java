@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
-import io.holdfast.journal.JournalRecord;
+import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;

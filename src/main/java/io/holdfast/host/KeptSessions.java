@@ -1,10 +1,10 @@
 package io.holdfast.host;
 
-import io.holdfast.journal.JournalRecord.CallNumber;
-import io.holdfast.journal.JournalRecord.Progress;
-import io.holdfast.journal.JournalRecord.SessionOpened;
-import io.holdfast.journal.StoredRecord;
-import io.holdfast.journal.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.Caller;
 import java.util.ArrayList;
 import java.util.List;

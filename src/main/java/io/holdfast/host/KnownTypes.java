@@ -2,7 +2,7 @@ package io.holdfast.host;
 
 import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.journal.FactCodec;
+import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;

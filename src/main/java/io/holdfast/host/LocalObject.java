@@ -2,8 +2,8 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.RestoredObject.Dormant;
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;

@@ -1,13 +1,13 @@
 package io.holdfast.host;
 
 import io.holdfast.actor.StoredActor;
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica.Captured;
-import io.holdfast.journal.StoredObject;
-import io.holdfast.journal.StoredRecord;
-import io.holdfast.journal.StoredRecord.Kept;
-import io.holdfast.journal.StoredRecord.KeptFacts;
-import io.holdfast.journal.StoredRecord.Turn;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.snapshot.StoredObject;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;
 

@@ -1,7 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.journal.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;

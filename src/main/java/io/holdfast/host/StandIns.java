@@ -11,7 +11,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
-import io.holdfast.journal.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;

@@ -3,6 +3,29 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.DiskJournal.Surroundings;
+import io.holdfast.journal.files.CacheEviction;
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.FileCopy;
+import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SchemaFile;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.raft.Ownership;
+import io.holdfast.journal.raft.VoteGuard;
+import io.holdfast.journal.raft.VoterAddresses;
+import io.holdfast.journal.raft.VoterLog;
+import io.holdfast.journal.raft.VoterSettings;
+import io.holdfast.journal.raft.VoterTransport;
+import io.holdfast.journal.snapshot.SnapshotRun;
+import io.holdfast.journal.snapshot.Snapshots;
+import io.holdfast.journal.write.DiskRoom;
+import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.RecordQueue;
+import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -78,7 +101,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final ExecutorService forgetter; // forgets the objects of a former owner
   private final ExecutorService snapshotter;
   private final DiskRoom room;
-  private final VoteGuard guard = new VoteGuard(RatisSettings.leastElectionMs(), System::nanoTime, this::lastOnDisk);
+  private final VoteGuard guard = new VoteGuard(VoterSettings.leastElectionMs(), System::nanoTime, this::lastOnDisk);
   private volatile long stored; // the last entry of an owner that this host has seen to be stored
   private volatile JournalFile file;
   private Replica replica;
@@ -101,10 +124,10 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     file = directory.file();
     files = new LogFiles(options.getDirectory());
     head = new LogHead(Protocol.OWN.least(), MemoryJournal.firstNumber(surroundings.wallClock().getAsLong()));
-    patient = Executors.newSingleThreadScheduledExecutor(DiskJournal.thread("journal"));
-    worker = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-owner"));
-    forgetter = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-forget"));
-    snapshotter = Executors.newSingleThreadExecutor(DiskJournal.thread("journal-snapshot"));
+    patient = Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal"));
+    worker = Executors.newSingleThreadExecutor(JournalThreads.named("journal-owner"));
+    forgetter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-forget"));
+    snapshotter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot"));
     room = new DiskRoom(surroundings.room(), System::nanoTime, options.getReserveBytes());
   }
 
@@ -135,7 +158,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       replica = restored;
       SchemaFile.check(options.getDirectory(), replica.schema());
       prepareFiles();
-      server = RatisSettings.voter(id(), files.directory().getParent(), transport, this::follow);
+      server = VoterSettings.voter(id(), files.directory().getParent(), transport, this::follow);
       server.start();
       port = server.getServerRpc().getInetSocketAddress().getPort();
       setAddress(id(), host, port);
@@ -250,7 +273,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
 
     @Override
     public Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException {
-      head.follow(replayed);
+      head.follow(replayed.protocol(), replayed.numbers());
       return new Ownership(division, new Term(term, List.of()), this, head, replayed);
     }
 
@@ -451,7 +474,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     Ownership owner = owner();
     return owner == null ? Future.failedFuture(new Unavailable(refusal()))
         : owner.journal().confirmRead().compose(owns ->
-            JournalCopy.of(options.getDirectory(), owner.queue(), () -> stored, patient, snapshotter));
+            FileCopy.of(options.getDirectory(), owner.queue().barrier(), () -> stored, patient, snapshotter));
   }
 
   // ---------------------------------------------------------------- the voters
@@ -697,7 +720,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
 
   /** Ratis waits for ever for a disk that hangs. It may still write then, so the directory stays locked. */
   private void closeRatis() throws IOException, InterruptedException {
-    Thread closing = DiskJournal.thread("journal-close").newThread(() -> {
+    Thread closing = JournalThreads.named("journal-close").newThread(() -> {
       try {
         CacheEviction.stop(server);
         server.close();

@@ -2,6 +2,24 @@ package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.FileCopy;
+import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SchemaFile;
+import io.holdfast.journal.files.SegmentWriter;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.single.LogReplay;
+import io.holdfast.journal.single.LogShortener;
+import io.holdfast.journal.single.LogWriter;
+import io.holdfast.journal.snapshot.Snapshots;
+import io.holdfast.journal.write.DiskRoom;
+import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.RecordQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -11,7 +29,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,17 +91,9 @@ public class DiskJournal implements Journal {
     file = directory.file();
     files = new LogFiles(options.getDirectory());
     head = new LogHead(Protocol.OWN.latest(), MemoryJournal.firstNumber(surroundings.wallClock.getAsLong()));
-    patient = Executors.newSingleThreadScheduledExecutor(thread("journal"));
-    starter = Executors.newSingleThreadExecutor(thread("journal-start"));
-    snapshotter = Executors.newSingleThreadExecutor(thread("journal-snapshot"));
-  }
-
-  static ThreadFactory thread(String name) {
-    return task -> {
-      Thread thread = new Thread(task, "holdfast-" + name);
-      thread.setDaemon(true);
-      return thread;
-    };
+    patient = Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal"));
+    starter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-start"));
+    snapshotter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot"));
   }
 
   /**
@@ -145,7 +154,7 @@ public class DiskJournal implements Journal {
   }
 
   private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
-    head.follow(replayed);
+    head.follow(replayed.protocol(), replayed.numbers());
     DiskRoom room = new DiskRoom(surroundings.room, System::nanoTime, options.getReserveBytes());
     writer = new LogWriter(SegmentWriter.after(reading.getLastAppliedTermIndex().getIndex(), files), term,
         new Written());
@@ -243,7 +252,7 @@ public class DiskJournal implements Journal {
   @ApiStatus.Internal
   @Override
   public Future<JournalCopy> copy() {
-    return JournalCopy.of(options.getDirectory(), queue, () -> stored, patient, snapshotter);
+    return FileCopy.of(options.getDirectory(), queue.barrier(), () -> stored, patient, snapshotter);
   }
 
   // ---------------------------------------------------------------- the end

@@ -1,6 +1,8 @@
 package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.Protocol;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;

@@ -1,159 +1,30 @@
 package io.holdfast.journal;
 
-import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.io.Closeable;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a running journal has stored at one moment, as files that can be read while the journal goes on. They stay open,
  * so they can be read even after the journal has deleted them. Together they are a journal directory that
- * {@link StoppedJournal} can open. Thread-safe.
+ * {@code StoppedJournal} can open. Thread-safe.
  */
 @ApiStatus.Internal
-public final class JournalCopy implements Closeable {
+public interface JournalCopy extends Closeable {
   /** The most bytes that one read returns. */
-  public static final int MOST_BYTES = 256 << 10;
-
-  private static final Logger log = LoggerFactory.getLogger(JournalCopy.class);
-  private static final long WHOLE = -1;
-  private static final int ATTEMPTS = 500;
-  private static final long PAUSE_MS = 10;
+  int MOST_BYTES = 256 << 10;
 
   /**
    * A file of the copy.
    *
    * @param path relative to the directory of the journal, with slashes
    */
-  public record Part(String path, long bytes) {
-  }
-
-  private record Source(Part part, FileChannel channel) {
-  }
-
-  private final Executor reader;
-  private final List<Source> sources = new ArrayList<>();
-
-  private JournalCopy(Executor reader) {
-    this.reader = reader;
-  }
-
-  /**
-   * Copies what a journal has stored, everything included that was appended before and finds room on the disk.
-   *
-   * @param queue the records that wait for the disk
-   * @param last the last entry that is known to be stored
-   * @param patient waits before another attempt
-   * @param reader runs what reads files
-   */
-  static Future<JournalCopy> of(Path directory, RecordQueue queue, LongSupplier last, ScheduledExecutorService patient,
-      Executor reader) {
-    Promise<JournalCopy> made = Promise.promise();
-    queue.barrier().onFailure(made::fail).onSuccess(stored ->
-        attempt(new LogFiles(directory), directory, last, patient, reader, ATTEMPTS, made));
-    return made.future();
-  }
-
-  private static void attempt(LogFiles files, Path directory, LongSupplier last, ScheduledExecutorService patient,
-      Executor reader, int attempts, Promise<JournalCopy> made) {
-    on(reader, made, () -> {
-      JournalCopy copy = new JournalCopy(reader);
-      try {
-        if (copy.openAll(files, directory, last)) {
-          return copy;
-        }
-      } catch (NoSuchFileException changed) {
-        log.debug("looking for the files again, because one has a new name or was replaced", changed);
-      } catch (IOException | RuntimeException e) {
-        copy.close();
-        throw e;
-      }
-      copy.close();
-      if (attempts == 1) {
-        throw new Unavailable("the files of the journal change too fast to begin a backup; try again");
-      }
-      patient.schedule(() -> attempt(files, directory, last, patient, reader, attempts - 1, made), PAUSE_MS,
-          TimeUnit.MILLISECONDS);
-      return null;
-    });
-  }
-
-  /** Completes the promise with the result of the task, unless that is null. */
-  private static <T> void on(Executor reader, Promise<T> promise, Callable<T> task) {
-    try {
-      reader.execute(() -> {
-        try {
-          T result = task.call();
-          if (result != null) {
-            promise.complete(result);
-          }
-        } catch (Exception e) {
-          promise.fail(e);
-        }
-      });
-    } catch (RejectedExecutionException closed) {
-      promise.fail(new Unavailable("the host is stopping; back up another host, or the files of this one"));
-    }
-  }
-
-  /** @return false if the listing of the directory was wrong, because files changed, or if the log is not that far */
-  private boolean openAll(LogFiles files, Path directory, LongSupplier last) throws IOException {
-    Path snapshot = files.snapshot();
-    long next = 0;
-    if (snapshot != null) {
-      next = LogFiles.at(snapshot).getIndex() + 1;
-      add(directory, snapshot, WHOLE);
-    }
-    long least = last.getAsLong(); // a snapshot in use contains nothing later
-    boolean isFirst = true;
-    for (SegmentFile segment : files.segments()) {
-      if (isFirst ? segment.first() > next : segment.first() != next) {
-        return false;
-      }
-      isFirst = false;
-      if (segment.isOpen()) { // more is being written to its end
-        SegmentFile.Scan scan = segment.scan(entry -> { });
-        add(directory, segment.path(), scan.end());
-        next = scan.lastIndex() + 1;
-      } else {
-        add(directory, segment.path(), WHOLE);
-        next = segment.last() + 1;
-      }
-    }
-    add(directory, directory.resolve(JournalFile.NAME), WHOLE);
-    add(directory, directory.resolve(SchemaFile.NAME), WHOLE);
-    return next > least;
-  }
-
-  /** @param bytes the number of bytes to copy; {@link #WHOLE} for all */
-  private void add(Path directory, Path file, long bytes) throws IOException {
-    FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-    String path = directory.relativize(file).toString().replace('\\', '/');
-    sources.add(new Source(new Part(path, bytes == WHOLE ? channel.size() : bytes), channel));
+  record Part(String path, long bytes) {
   }
 
   /** The files, in the order in which {@link #read} returns their bytes. */
-  public List<Part> parts() {
-    return sources.stream().map(Source::part).toList();
-  }
+  List<Part> parts();
 
   /**
    * Reads the files as if they were one.
@@ -161,37 +32,5 @@ public final class JournalCopy implements Closeable {
    * @param from an offset from 0
    * @return at least one byte and at most {@link #MOST_BYTES}, all of one file; none at the end
    */
-  public Future<byte[]> read(long from) {
-    Promise<byte[]> read = Promise.promise();
-    on(reader, read, () -> readNow(from));
-    return read.future();
-  }
-
-  private byte[] readNow(long from) throws IOException {
-    long at = from;
-    for (Source source : sources) {
-      if (at < source.part.bytes) {
-        ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_BYTES, source.part.bytes - at));
-        while (bytes.hasRemaining() && source.channel.read(bytes, at + bytes.position()) >= 0) {
-          // a read may return less than was asked for
-        }
-        if (bytes.hasRemaining()) {
-          throw new IOException(source.part.path + " has become shorter; begin another backup");
-        }
-        return bytes.array();
-      }
-      at -= source.part.bytes;
-    }
-    if (at > 0) {
-      throw new BadArguments("the backup ends " + at + " bytes before " + from);
-    }
-    return new byte[0];
-  }
-
-  @Override
-  public void close() throws IOException {
-    for (Source source : sources) {
-      source.channel.close();
-    }
-  }
+  Future<byte[]> read(long from);
 }

@@ -1,5 +1,8 @@
 package io.holdfast.journal;
 
+import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.tools.DividedJournal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.holdfast.journal;
 
+import io.holdfast.journal.format.JournalRecord;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;

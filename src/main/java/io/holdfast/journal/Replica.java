@@ -1,8 +1,10 @@
 package io.holdfast.journal;
 
-import io.holdfast.journal.JournalRecord.Answer;
-import io.holdfast.journal.JournalRecord.Made;
-import io.holdfast.journal.JournalRecord.Progress;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.journal.JournalRecord;
-import io.holdfast.journal.TurnRecord;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.object.ObjectOperations.BatchCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;

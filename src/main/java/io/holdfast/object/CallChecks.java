@@ -3,7 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.CommonFact.TokenSeen;
+import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;

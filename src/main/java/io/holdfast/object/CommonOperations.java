@@ -1,7 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.journal.CommonFact.ExpiryCleared;
+import io.holdfast.journal.format.CommonFact.ExpiryCleared;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.Who;

@@ -2,10 +2,10 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.journal.CommonFact;
-import io.holdfast.journal.CommonFact.ExpiryCleared;
-import io.holdfast.journal.CommonFact.ExpirySet;
-import io.holdfast.journal.CommonFact.TokenSeen;
+import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.CommonFact.ExpiryCleared;
+import io.holdfast.journal.format.CommonFact.ExpirySet;
+import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.model.Guard;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -1,8 +1,8 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.journal.CommonFact;
-import io.holdfast.journal.CommonFact.ExpirySet;
+import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.CommonFact.ExpirySet;
 import org.jetbrains.annotations.ApiStatus;
 
 /**

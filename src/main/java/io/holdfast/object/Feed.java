@@ -1,8 +1,8 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.journal.FactCodec;
-import io.holdfast.journal.TurnRecord;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.value.DictValue;

@@ -1,6 +1,6 @@
 package io.holdfast.object;
 
-import io.holdfast.journal.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;

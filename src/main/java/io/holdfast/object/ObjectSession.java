@@ -1,7 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.journal.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.model.Call;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;

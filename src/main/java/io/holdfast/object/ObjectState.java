@@ -1,9 +1,9 @@
 package io.holdfast.object;
 
-import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.Replica.Captured;
-import io.holdfast.journal.StoredRecord;
-import io.holdfast.journal.StoredRecord.Kept;
+import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.value.References;
 import io.holdfast.value.Value;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.journal.FactCodec;
+import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Options;
 import io.holdfast.model.ParameterModel;

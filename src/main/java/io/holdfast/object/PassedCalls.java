@@ -1,9 +1,9 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.journal.JournalRecord.Answer;
-import io.holdfast.journal.JournalRecord.Progress;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.model.Call;
 import java.util.ArrayList;
 import java.util.HashSet;

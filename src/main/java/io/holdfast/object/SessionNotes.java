@@ -1,9 +1,9 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.journal.JournalRecord.Answer;
-import io.holdfast.journal.JournalRecord.Progress;
-import io.holdfast.journal.JournalRecord.Removed;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.model.Caller;
 import io.holdfast.value.Value;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
-import io.holdfast.journal.JournalRecord;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.journal.StoredRecord;
-import io.holdfast.journal.TurnRecord;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;

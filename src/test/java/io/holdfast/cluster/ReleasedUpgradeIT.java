@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts.Place;
-import io.holdfast.journal.Protocol;
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;

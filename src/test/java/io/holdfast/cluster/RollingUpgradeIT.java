@@ -48,12 +48,12 @@ class RollingUpgradeIT {
 
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
-    change(classes, "io/holdfast/journal/Protocol", "new Protocol(3, 2)", "new Protocol(4, 2)");
+    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(3, 2)", "new Protocol(4, 2)");
     change(classes, "io/holdfast/types/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }
 
-          @io.holdfast.journal.SinceProtocol(4)
+          @io.holdfast.journal.format.SinceProtocol(4)
           record WasSet(long value) implements CounterFact {
         """, "long before = value;\n    commit(new Became(newValue));",
         "long before = value;\n    commit(new WasSet(newValue));",

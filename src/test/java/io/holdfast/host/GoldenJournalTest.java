@@ -2,13 +2,13 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.ExportReader;
-import io.holdfast.journal.ExportWriter;
-import io.holdfast.journal.FactCodec;
-import io.holdfast.journal.JournalCheck;
-import io.holdfast.journal.JournalInspection;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.StoppedJournal;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.tools.ExportReader;
+import io.holdfast.journal.tools.ExportWriter;
+import io.holdfast.journal.tools.JournalCheck;
+import io.holdfast.journal.tools.JournalInspection;
+import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;

@@ -1,16 +1,15 @@
 package io.holdfast.host;
 
 import io.holdfast.journal.Journal;
-import io.holdfast.journal.JournalRecord;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.journal.StoredRecord;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-
 import java.util.function.Predicate;
 
 /** A journal that has kept some records before, and does not keep others until it is told to. */

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.journal.BadExport;
 import io.holdfast.journal.BadJournal;
-import io.holdfast.journal.ExportReader;
-import io.holdfast.journal.ExportWriter;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.StoppedJournal;
+import io.holdfast.journal.tools.BadExport;
+import io.holdfast.journal.tools.ExportReader;
+import io.holdfast.journal.tools.ExportWriter;
+import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.kit.LongTest;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;

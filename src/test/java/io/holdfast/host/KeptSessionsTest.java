@@ -2,10 +2,10 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.JournalRecord.CallNumber;
-import io.holdfast.journal.JournalRecord.Progress;
-import io.holdfast.journal.JournalRecord.SessionOpened;
-import io.holdfast.journal.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

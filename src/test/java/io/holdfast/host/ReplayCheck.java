@@ -2,13 +2,13 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.FactCodec;
-import io.holdfast.journal.JournalRecord.Dropped;
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.KeepingJournal;
 import io.holdfast.journal.Replica;
-import io.holdfast.journal.StoredRecord;
-import io.holdfast.journal.StoredRecord.Turn;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Dropped;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Turn;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;

@@ -8,11 +8,15 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.raft.VoterSettings;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
-import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -385,7 +389,7 @@ class ClusterJournalTest {
       deaf.bind(new InetSocketAddress(newcomer.host(), 0));
       ClusterJournal.setAddress(newcomer.id(), newcomer.host(), deaf.getLocalPort());
       watching.schedule(() -> ClusterJournal.setAddress(newcomer.id(), newcomer.host(), newcomer.port()),
-          5L * RatisSettings.MOST_ELECTION_MS, TimeUnit.MILLISECONDS);
+          5L * VoterSettings.MOST_ELECTION_MS, TimeUnit.MILLISECONDS);
       giveVotes();
     }
     assertThat(owner().journal.voters()).hasSize(2);

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.journal.files.VoterFiles;
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.StringReader;

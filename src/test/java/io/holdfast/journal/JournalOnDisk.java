@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.journal.format.JournalRecord;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;

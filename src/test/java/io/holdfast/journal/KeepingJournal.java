@@ -1,5 +1,11 @@
 package io.holdfast.journal;
 
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.RecordOutput;
+import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,12 @@
 package io.holdfast.journal;
 
-import io.holdfast.journal.JournalRecord.Made;
-import io.holdfast.journal.StoredRecord.Kept;
-import io.holdfast.journal.StoredRecord.KeptFacts;
-import io.holdfast.journal.StoredRecord.Turn;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.Turn;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -14,27 +17,27 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Diaries: objects whose state is what was said in them. */
-final class MemoryReplica implements Replica {
+public final class MemoryReplica implements Replica {
   /** One object. */
-  static final class Diary {
+  public static final class Diary {
     final Made made;
-    final List<String> said = new ArrayList<>();
+    public final List<String> said = new ArrayList<>();
     long factNumber;
-    String wrong; // a fact that does not follow the one before
+    public String wrong; // a fact that does not follow the one before
 
     Diary(Made made) {
       this.made = made;
     }
   }
 
-  final Map<Long, Diary> diaries = new TreeMap<>();
+  public final Map<Long, Diary> diaries = new TreeMap<>();
   final List<StoredRecord> others = new CopyOnWriteArrayList<>();
   private final Map<String, FactCodec> schema;
   private int facts;
   volatile long captured; // facts, by all snapshots together
   volatile boolean owned; // whether its host decides
 
-  MemoryReplica() {
+  public MemoryReplica() {
     this(Map.of("diary", Records.CODEC));
   }
 

@@ -1,9 +1,9 @@
 package io.holdfast.kit;
 
 import io.holdfast.journal.Journal;
-import io.holdfast.journal.JournalRecord;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.format.JournalRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;

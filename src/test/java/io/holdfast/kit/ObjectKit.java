@@ -3,9 +3,9 @@ package io.holdfast.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.format.CommonFact;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectEnvironment;

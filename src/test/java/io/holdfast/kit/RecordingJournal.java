@@ -2,12 +2,12 @@ package io.holdfast.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.FactCodec;
 import io.holdfast.journal.Journal;
-import io.holdfast.journal.JournalRecord;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.journal.TurnRecord;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.TurnRecord;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.TurnRecord;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
-import io.holdfast.journal.CommonFact.Expired;
-import io.holdfast.journal.CommonFact.ExpiryCleared;
-import io.holdfast.journal.CommonFact.ExpirySet;
+import io.holdfast.journal.format.CommonFact.Expired;
+import io.holdfast.journal.format.CommonFact.ExpiryCleared;
+import io.holdfast.journal.format.CommonFact.ExpirySet;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;

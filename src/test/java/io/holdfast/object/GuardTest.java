@@ -9,7 +9,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.CommonFact.TokenSeen;
+import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.ObjectKit;

@@ -1,7 +1,7 @@
 package io.holdfast.object;
 
-import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.journal.Replica;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;

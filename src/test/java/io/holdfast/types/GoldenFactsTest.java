@@ -2,7 +2,7 @@ package io.holdfast.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.FactCodec;
+import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;

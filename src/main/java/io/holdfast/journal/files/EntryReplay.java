@@ -1,0 +1,102 @@
+package io.holdfast.journal.files;
+
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.format.StoredRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Replays a log: the latest snapshot, then the entries in their order. Not thread-safe. */
+@ApiStatus.Internal
+public final class EntryReplay {
+  private static final Logger log = LoggerFactory.getLogger(EntryReplay.class);
+
+  private final LogFiles files;
+  private final Consumer<StoredRecord> records;
+  private final LongConsumer progress;
+  private final Entry.Joiner reader = new Entry.Joiner();
+  private TermIndex whole = TermIndex.INITIAL_VALUE;
+  private int protocol;
+  private long numbers;
+  private long bytes;
+  private long snapshotBytes;
+
+  /** @param progress receives the number of bytes that were read, again and again */
+  public EntryReplay(LogFiles files, Consumer<StoredRecord> records, LongConsumer progress) {
+    this.files = files;
+    this.records = records;
+    this.progress = progress;
+  }
+
+  /** Replays the latest snapshot. @return the entry at which it stands; null if there is no snapshot */
+  public TermIndex snapshot() throws IOException {
+    Path latest = files.snapshot();
+    if (latest == null) {
+      return null;
+    }
+    whole = LogFiles.at(latest);
+    snapshotBytes = Files.size(latest);
+    SnapshotFile.read(latest, this::follow, records, progress);
+    return whole;
+  }
+
+  /** Replays an entry. @throws MalformedRecord if it is unreadable */
+  public void entry(LogEntryProto entry) {
+    byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
+    TermIndex at = TermIndex.valueOf(entry);
+    Entry.Header header = Entry.header(data);
+    if (header.term() != entry.getTerm()) { // written by a former owner
+      log.warn("ignored entry {}: an earlier owner wrote it in term {}", at, header.term());
+    } else {
+      follow(reader.read(data, records));
+    }
+    bytes += data.length;
+    progress.accept(data.length);
+    passed(at);
+  }
+
+  private void follow(Entry.Header header) {
+    protocol = Math.max(protocol, header.protocol());
+    numbers = Math.max(numbers, header.numbers());
+  }
+
+  /** Passes an entry without records, such as the first entry of a term. */
+  public void passed(TermIndex at) {
+    if (!reader.isAmidRecord()) {
+      whole = at;
+    }
+  }
+
+  /** The last entry that does not end within a record. A snapshot that begins now covers the log up to this entry. */
+  public TermIndex whole() {
+    return whole;
+  }
+
+  /** The latest protocol in which an owner has written; 0 if nothing was read. */
+  public int protocol() {
+    return protocol;
+  }
+
+  /** The highest incarnation or token that an owner has given out. */
+  public long numbers() {
+    return numbers;
+  }
+
+  /** The size of the snapshot that was replayed; 0 if there was none. */
+  public long snapshotBytes() {
+    return snapshotBytes;
+  }
+
+  /** The size of the log after the snapshot. */
+  public long bytes() {
+    return bytes;
+  }
+}

@@ -1,0 +1,188 @@
+package io.holdfast.journal.files;
+
+import io.holdfast.journal.format.Entry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * One segment of a Raft log, in the format of Ratis: {@code RaftLog1}, the entries, then zeros up to the end of the
+ * file. An entry is its length as a variable-length number, its bytes, and the CRC-32C of both. {@code log_FIRST-LAST}
+ * is a closed segment, {@code log_inprogress_FIRST} the open one.
+ *
+ * @param first the index of the first entry
+ * @param last the index of the last entry, according to the file's name; -1 for an open segment
+ */
+@ApiStatus.Internal
+public record SegmentFile(Path path, long first, long last) {
+  private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
+  private static final Pattern NAME = Pattern.compile("log(?:_inprogress)?_(\\d+)(?:-(\\d+))?");
+  /** The most bytes of an entry, with what Raft adds to it. Ratis is configured to read no larger ones. */
+  static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
+  static final int CHECKSUM_BYTES = 4;
+  static final int MOST_LENGTH_BYTES = 5;
+
+  static boolean isOne(Path path) {
+    return NAME.matcher(path.getFileName().toString()).matches();
+  }
+
+  public static SegmentFile of(Path path) {
+    Matcher name = NAME.matcher(path.getFileName().toString());
+    if (!name.matches()) {
+      throw new IllegalArgumentException(path + " does not have the name of a log segment");
+    }
+    return new SegmentFile(path, Long.parseLong(name.group(1)), name.group(2) == null ? -1
+        : Long.parseLong(name.group(2)));
+  }
+
+  /** The name of an open segment. */
+  public static String openName(long first) {
+    return "log_inprogress_" + first;
+  }
+
+  /** The name of a closed segment with these entries. */
+  static String closedName(long first, long last) {
+    return "log_" + first + "-" + last;
+  }
+
+  /** The first bytes of every segment. */
+  static ByteBuffer header() {
+    return ByteBuffer.wrap(HEADER).asReadOnlyBuffer();
+  }
+
+  /** Whether the segment is open, or was open when its host ended. */
+  public boolean isOpen() {
+    return last < 0;
+  }
+
+  /**
+   * An entry.
+   *
+   * @param at the offset in the file at which it begins
+   * @param end the offset at which it ends
+   * @param records the bytes of an {@link Entry}; null for an entry of Raft's own
+   */
+  public record RaftEntry(long index, long term, long at, long end, byte[] records) {
+  }
+
+  /**
+   * The result of reading a segment.
+   *
+   * @param lastIndex the index of the last intact entry; if there is none, one less than the first index
+   * @param end the offset at which that entry ends
+   * @param problem why reading stopped; null if the segment is intact
+   * @param torn whether the last write was interrupted: see {@link TornTail}
+   * @param resume the offset of the entry after the unreadable one; 0 if unknown
+   */
+  public record Scan(long lastIndex, long end, String problem, boolean torn, long resume) {
+  }
+
+  /** Reads all entries in order, up to the end or the first damaged one. */
+  public Scan scan(Consumer<RaftEntry> entries) throws IOException {
+    return scan(HEADER.length, first - 1, entries);
+  }
+
+  /** Continues after a damaged entry, if the end of that entry is known. */
+  Scan scanOn(Scan problem, Consumer<RaftEntry> entries) throws IOException {
+    return scan(problem.resume(), problem.lastIndex() + 1, entries);
+  }
+
+  private Scan scan(long from, long before, Consumer<RaftEntry> entries) throws IOException {
+    byte[] bytes = Files.readAllBytes(path);
+    int content = endOfContent(bytes);
+    long last = before;
+    if (!Arrays.equals(bytes, 0, Math.min(bytes.length, HEADER.length), HEADER, 0, HEADER.length)) {
+      boolean unwritten = content < HEADER.length && Arrays.equals(bytes, 0, content, HEADER, 0, content);
+      return new Scan(last, 0, path + ", byte 0: the file does not begin with the header of a log", unwritten, 0);
+    }
+    int at = Math.toIntExact(from);
+    while (at < bytes.length && bytes[at] != 0) {
+      Frame frame = Frame.at(bytes, at);
+      String wrong = frame.wrong;
+      LogEntryProto entry = null;
+      if (wrong == null) {
+        try {
+          entry = LogEntryProto.parseFrom(ByteBuffer.wrap(bytes, frame.from, frame.length));
+          if (entry.getIndex() != last + 1) {
+            wrong = "an entry has the index " + entry.getIndex() + ", but " + (last + 1) + " is expected";
+          }
+        } catch (InvalidProtocolBufferException e) {
+          wrong = "an entry is not a Raft entry (" + e.getMessage() + ")";
+        }
+      }
+      if (wrong != null) {
+        return new Scan(last, at, path + ", byte " + at + ", after entry " + last + ": " + wrong,
+            new TornTail(bytes, content).isAt(at, frame, last), frame.isIn(bytes) ? frame.end() : 0);
+      }
+      last = entry.getIndex();
+      entries.accept(new RaftEntry(last, entry.getTerm(), at, frame.end(), entry.hasStateMachineLogEntry()
+          ? entry.getStateMachineLogEntry().getLogData().toByteArray() : null));
+      at = frame.end();
+    }
+    if (content > at) {
+      return new Scan(last, at, path + ", byte " + at + ", after entry " + last + ": there are bytes after the end "
+          + "of the log",
+          new TornTail(bytes, content).isAt(at, Frame.at(bytes, at), last), 0);
+    }
+    return new Scan(last, at, null, false, 0);
+  }
+
+  /**
+   * An entry as bytes.
+   *
+   * @param from the offset of its contents
+   * @param wrong why it is damaged; null if it is intact
+   */
+  record Frame(int from, int length, String wrong) {
+    static Frame at(byte[] bytes, int at) {
+      int length;
+      int from;
+      try {
+        CodedInputStream head = CodedInputStream.newInstance(bytes, at, Math.min(MOST_LENGTH_BYTES, bytes.length - at));
+        length = head.readRawVarint32();
+        from = at + head.getTotalBytesRead();
+      } catch (IOException e) {
+        return new Frame(at, 0, "the length of an entry cannot be read");
+      }
+      if (length <= 0 || length > MOST_ENTRY_BYTES) {
+        return new Frame(from, 0, "an entry announces " + length + " bytes");
+      } else if (from + (long) length + CHECKSUM_BYTES > bytes.length) {
+        return new Frame(from, length, "an entry of " + length + " bytes is cut off by the end of the file");
+      }
+      CRC32C sum = new CRC32C();
+      sum.update(bytes, at, from + length - at);
+      return new Frame(from, length, (int) sum.getValue() == ByteBuffer.wrap(bytes, from + length, CHECKSUM_BYTES)
+          .getInt() ? null : "the checksum of an entry does not match its bytes");
+    }
+
+    /** Whether all bytes of the entry exist, right or wrong. */
+    boolean isIn(byte[] bytes) {
+      return length > 0 && end() <= bytes.length;
+    }
+
+    /** The offset of the next entry. */
+    int end() {
+      return from + length + CHECKSUM_BYTES;
+    }
+  }
+
+  /** The offset at which the trailing zeros begin. */
+  private static int endOfContent(byte[] bytes) {
+    int end = bytes.length;
+    while (end > 0 && bytes[end - 1] == 0) {
+      end--;
+    }
+    return end;
+  }
+}

@@ -1,0 +1,186 @@
+package io.holdfast.journal.files;
+
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.RecordOutput;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A snapshot file: the eight bytes {@code HFSNAP01}, then {@link Entry}s, each after its length in four bytes, then a
+ * length of zero.
+ */
+@ApiStatus.Internal
+public final class SnapshotFile {
+  private static final byte[] MAGIC = "HFSNAP01".getBytes(StandardCharsets.US_ASCII);
+  /** The most bytes of records in one entry, unless a single record is longer. */
+  private static final int ENTRY_BYTES = 256 << 10;
+  /**
+   * The file is forced to the disk after this many bytes. Otherwise the fsyncs of the log would wait for the whole file
+   * at its end.
+   */
+  private static final int FORCED_BYTES = 2 << 20;
+  /** The most bytes of facts in one record. */
+  private static final int FACTS_BYTES = 128 << 10;
+
+  private SnapshotFile() {
+  }
+
+  /** Writes a snapshot. Not thread-safe. */
+  public static final class Output implements Closeable {
+    private final FileChannel channel;
+    private final long term;
+    private final LogHead head;
+    private RecordOutput entry;
+    private long written;
+    private long forced;
+    private long incarnation; // of the object that is being written
+    private final List<byte[]> facts = new ArrayList<>(); // of that object, not yet written
+    private long factsBytes;
+
+    public Output(Path file, long term, LogHead head) throws IOException {
+      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
+          StandardOpenOption.WRITE);
+      this.term = term;
+      this.head = head;
+      write(ByteBuffer.wrap(MAGIC));
+      entry = Entry.begin(ENTRY_BYTES, term, head); // even without objects, because the entry contains the head
+    }
+
+    /** Adds a session, or a call that dropped an object. */
+    public void add(StoredRecord record) throws IOException {
+      record(RecordCodec.encodeStored(record));
+    }
+
+    /** Begins an object. Its facts follow. */
+    public void object(Kept object) throws IOException {
+      endFacts();
+      incarnation = object.incarnation();
+      record(RecordCodec.encode(object));
+    }
+
+    /** Adds a fact to the current object. */
+    public void fact(byte[] encoded) throws IOException {
+      facts.add(encoded);
+      factsBytes += encoded.length;
+      if (factsBytes >= FACTS_BYTES) {
+        endFacts();
+      }
+    }
+
+    private void endFacts() throws IOException {
+      if (!facts.isEmpty()) {
+        record(RecordCodec.encode(new KeptFacts(incarnation, facts)));
+        facts.clear();
+        factsBytes = 0;
+      }
+    }
+
+    private void record(byte[] record) throws IOException {
+      if (entry == null) {
+        entry = Entry.begin(ENTRY_BYTES, term, head);
+      }
+      Entry.record(entry, record);
+      if (entry.length() >= ENTRY_BYTES) {
+        flush();
+      }
+    }
+
+    private void flush() throws IOException {
+      if (entry != null) {
+        byte[] bytes = Entry.end(entry);
+        entry = null;
+        write(ByteBuffer.allocate(4).putInt(bytes.length).flip());
+        write(ByteBuffer.wrap(bytes));
+      }
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+      written += bytes.remaining();
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      if (written - forced >= FORCED_BYTES) {
+        channel.force(false);
+        forced = written;
+      }
+    }
+
+    public long written() {
+      return written;
+    }
+
+    /** Completes the snapshot. It is on the disk when this returns. */
+    public void finish() throws IOException {
+      endFacts();
+      flush();
+      write(ByteBuffer.allocate(4));
+      channel.force(true);
+    }
+
+    @Override
+    public void close() throws IOException {
+      channel.close();
+    }
+  }
+
+  /**
+   * Reads a snapshot.
+   *
+   * @param entries receives each entry, after its records
+   * @param read receives the number of bytes read so far, from time to time
+   * @throws MalformedRecord naming the byte at which the file is unreadable
+   */
+  static void read(Path file, Consumer<Entry.Header> entries, Consumer<StoredRecord> records, LongConsumer read)
+      throws IOException {
+    long position = MAGIC.length;
+    Entry.Joiner reader = new Entry.Joiner();
+    try (InputStream stream = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+        DataInputStream in = new DataInputStream(stream)) {
+      if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
+        throw new MalformedRecord("it does not begin with HFSNAP01, the snapshot format that this version reads");
+      }
+      while (true) {
+        int length = in.readInt();
+        if (length == 0) {
+          if (in.read() >= 0) {
+            throw new MalformedRecord("there are bytes after its end");
+          }
+          return;
+        }
+        if (length < 0 || length > Files.size(file) - position) {
+          throw new MalformedRecord("it announces " + length + " bytes, but fewer are left");
+        }
+        entries.accept(reader.read(in.readNBytes(length), records));
+        position += 4L + length;
+        read.accept(4L + length);
+      }
+    } catch (EOFException e) {
+      throw new MalformedRecord("the snapshot " + file + " ends at byte " + position + ", before its end", e);
+    } catch (MalformedRecord e) {
+      throw new MalformedRecord("the snapshot " + file + " cannot be read at byte " + position + ": "
+          + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The files of a journal, in the layout of Ratis, and how they are read. */
+package io.holdfast.journal.files;

@@ -1,0 +1,32 @@
+package io.holdfast.journal.format;
+
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The facts that objects of every type can have. They are numbered and stored together with the facts of the object's
+ * own type, and are part of its snapshot.
+ */
+@ApiStatus.Internal
+public sealed interface CommonFact
+    permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired {
+
+  /** A call has shown a new highest fencing token of this lock. */
+  record TokenSeen(String lock, long token) implements CommonFact {
+  }
+
+  /**
+   * The object will expire after this time.
+   *
+   * @param idle whether each call starts the time again
+   */
+  record ExpirySet(long ttlMs, boolean idle) implements CommonFact {
+  }
+
+  /** The object no longer expires. */
+  record ExpiryCleared() implements CommonFact {
+  }
+
+  /** The object has expired. This is always its last fact. */
+  record Expired() implements CommonFact {
+  }
+}

@@ -1,0 +1,207 @@
+package io.holdfast.journal.format;
+
+import io.holdfast.model.RecordShape;
+import io.holdfast.model.StateModel;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Writes the facts of one type as bytes and reads them again. The form is {@code ["added", {"item": …}]}: the name of
+ * the fact, then its components in snake case. Facts are the records that the type's sealed {@code Fact} interface
+ * permits, and {@link CommonFact}s, whose names begin with {@code $}: {@code ["$token_seen", {…}]}.
+ */
+@ApiStatus.Internal
+public final class FactCodec {
+  /** The key in a schema for the state of a plain class. No fact can have this name. */
+  public static final String STATE = "@state";
+  /** The key for the {@link Protocol} that a fact needs. No component can have this name. */
+  public static final String SINCE = "@since";
+  /** The key for the version of that state. */
+  public static final String STATE_VERSION = "@version";
+
+  private static final String COMMON_PREFIX = "$";
+  private static final Map<Class<?>, RecordShape> COMMON = commonShapes();
+  /** The nesting depth of a component: it is in a dict, which is in the list of the fact. */
+  private static final int COMPONENT_DEPTH = 2;
+
+  private static final byte[] END = ValueJson.toBytes(Value.list(Value.of(COMMON_PREFIX
+      + COMMON.get(CommonFact.Expired.class).name()), COMMON.get(CommonFact.Expired.class)
+      .toValue(new CommonFact.Expired())));
+
+  /**
+   * @param protocol the earliest in which the fact can be written
+   * @param heads the bytes before each component, and after the last one
+   */
+  private record Named(StringValue name, RecordShape shape, int protocol, byte[][] heads) {
+    static Named of(String name, Class<?> fact, RecordShape shape) {
+      List<String> components = shape.names();
+      byte[][] heads = new byte[components.size() + 1][];
+      String before = "[\"" + name + "\",{";
+      for (int i = 0; i < components.size(); i++) {
+        heads[i] = (before + key(components.get(i)) + ":").getBytes(StandardCharsets.UTF_8);
+        before = ",";
+      }
+      heads[components.size()] = (components.isEmpty() ? before + "}]" : "}]").getBytes(StandardCharsets.UTF_8);
+      SinceProtocol since = fact.getAnnotation(SinceProtocol.class);
+      return new Named(new StringValue(name), shape, since == null ? 0 : since.value(), heads);
+    }
+
+    /** Keys that begin with $ are escaped, as in {@link ValueJson}. */
+    private static String key(String component) {
+      String dict = new String(ValueJson.toBytes(new DictValue(Map.of(new StringValue(component), Value.none()))),
+          StandardCharsets.UTF_8);
+      return dict.substring("{".length(), dict.length() - ":null}".length());
+    }
+  }
+
+  private final Map<Class<?>, Named> byClass = new LinkedHashMap<>();
+  private final Map<String, RecordShape> byName = new LinkedHashMap<>();
+  private int protocol; // the latest that one of the facts needs
+  private final StateModel state; // null unless this is a plain class with a state form
+
+  /** @param factInterface a sealed interface that permits only records */
+  public FactCodec(Class<?> factInterface) {
+    this(factInterface, null);
+  }
+
+  /** Creates the codec of a plain class whose facts contain this state; null for none. */
+  public FactCodec(Class<?> factInterface, StateModel state) {
+    this.state = state;
+    if (!factInterface.isSealed()) {
+      throw new IllegalArgumentException(factInterface.getName() + " is not sealed; declare the facts of a type as a "
+          + "sealed interface of records");
+    }
+    for (Class<?> fact : factInterface.getPermittedSubclasses()) {
+      RecordShape shape = new RecordShape(fact);
+      if (shape.name().startsWith(COMMON_PREFIX)) {
+        throw new IllegalArgumentException(fact.getName() + " begins with " + COMMON_PREFIX
+            + ", which is reserved for facts that every object has; choose another name");
+      }
+      put(fact, shape.name(), shape);
+    }
+    COMMON.forEach((fact, shape) -> put(fact, COMMON_PREFIX + shape.name(), shape));
+  }
+
+  private static Map<Class<?>, RecordShape> commonShapes() {
+    Map<Class<?>, RecordShape> shapes = new LinkedHashMap<>();
+    for (Class<?> fact : CommonFact.class.getPermittedSubclasses()) {
+      shapes.put(fact, new RecordShape(fact));
+    }
+    return shapes;
+  }
+
+  private void put(Class<?> fact, String name, RecordShape shape) {
+    Named named = Named.of(name, fact, shape);
+    protocol = Math.max(protocol, named.protocol);
+    byClass.put(fact, named);
+    byName.put(name, shape);
+  }
+
+  /** The names of the facts, each with the form of its components. */
+  public Map<String, Map<String, String>> schema() {
+    Map<String, Map<String, String>> schema = new LinkedHashMap<>();
+    byClass.values().forEach(named -> {
+      Map<String, String> components = new LinkedHashMap<>(named.shape.components());
+      if (named.protocol > 0) {
+        components.put(SINCE, Integer.toString(named.protocol));
+      }
+      schema.put(named.name.value(), components);
+    });
+    if (state != null) {
+      Map<String, String> components = new LinkedHashMap<>();
+      components.put(STATE_VERSION, Long.toString(state.version()));
+      components.putAll(state.components());
+      schema.put(STATE, components);
+    }
+    return schema;
+  }
+
+  /** The state that the facts of a plain class contain; null for other types. */
+  public StateModel state() {
+    return state;
+  }
+
+  /** Whether all hosts that read this protocol can read the fact. Cheap. */
+  public boolean isReadable(Object fact, int protocol) {
+    return this.protocol <= protocol || named(fact).protocol <= protocol;
+  }
+
+  /** A fact as values: its name, and its components by their names. */
+  public record FactValue(StringValue name, DictValue parts) {
+  }
+
+  public FactValue toValue(Object fact) {
+    Named named = named(fact);
+    return new FactValue(named.name(), (DictValue) named.shape().toValue(fact));
+  }
+
+  /** Estimates how many bytes the components take when written. Stops counting soon after {@code enough}. */
+  public long weigh(Object fact, long enough) {
+    return named(fact).shape().weigh(fact, enough);
+  }
+
+  private Named named(Object fact) {
+    Named named = byClass.get(fact.getClass());
+    if (named == null) {
+      throw new IllegalArgumentException(fact.getClass().getName() + " is not one of the facts " + byName.keySet());
+    }
+    return named;
+  }
+
+  public byte[] encode(Object fact) {
+    RecordOutput out = new RecordOutput(64);
+    return writePlain(out, fact) ? out.toBytes() : ValueJson.toBytes(form(fact));
+  }
+
+  /**
+   * Writes the same bytes as {@link #form}, but without building a dict first.
+   *
+   * @return false if a component is not {@link PlainJson}; then discard what was written
+   */
+  boolean writePlain(RecordOutput out, Object fact) {
+    Named named = named(fact);
+    int components = named.heads.length - 1;
+    for (int i = 0; i < components; i++) {
+      out.raw(named.heads[i], 0, named.heads[i].length);
+      if (!PlainJson.write(out, named.shape.value(fact, i), COMPONENT_DEPTH)) {
+        return false;
+      }
+    }
+    out.raw(named.heads[components], 0, named.heads[components].length);
+    return true;
+  }
+
+  /** The list that {@link #encode} writes: the fact's name and its components. */
+  Value form(Object fact) {
+    FactValue value = toValue(fact);
+    return new ListValue(List.of(value.name(), value.parts()));
+  }
+
+  /** Whether this is the last fact of an object, of whatever type. */
+  public static boolean isEnd(byte[] fact) {
+    return Arrays.equals(fact, END);
+  }
+
+  /** @throws MalformedValue if the bytes are not a fact of this type */
+  public Object decode(byte[] bytes) {
+    if (ValueJson.fromBytes(bytes) instanceof ListValue list && list.items().size() == 2
+        && list.items().get(0) instanceof StringValue name && list.items().get(1) instanceof DictValue parts) {
+      RecordShape shape = byName.get(name.value());
+      if (shape == null) {
+        throw new MalformedValue("there is no fact '" + name.value() + "'; the type has " + byName.keySet());
+      }
+      return shape.toJava(parts);
+    }
+    throw new MalformedValue("a fact must be a list of its name and its parts");
+  }
+}

@@ -1,0 +1,89 @@
+package io.holdfast.journal.format;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a journal stores. Each record is stored as a whole or not at all, and in the order in which it was appended. */
+@ApiStatus.Internal
+public sealed interface JournalRecord
+    permits JournalRecord.Made, TurnRecord, BatchRecord, JournalRecord.Dropped,
+    JournalRecord.SessionOpened, JournalRecord.SessionEnded {
+
+  /** An object was created. The facts of its incarnation follow. */
+  record Made(String object, long incarnation, String type, DictValue options) implements JournalRecord, StoredRecord {
+  }
+
+  /**
+   * An object was dropped.
+   *
+   * @param caller the call that dropped it, if that call may be repeated; otherwise null
+   */
+  record Dropped(String object, long incarnation, CallNumber caller) implements JournalRecord, StoredRecord {
+  }
+
+  /** One call of a session. */
+  record CallNumber(String session, long callId) {
+  }
+
+  /**
+   * A session was opened that outlives its connection.
+   *
+   * @param secret the client proves with it that it may resume the session; never shown
+   * @param user the user who owns the session; empty if the client used the shared key
+   */
+  record SessionOpened(String session, byte[] secret, long leaseMs, String user)
+      implements JournalRecord, StoredRecord {
+    @Override
+    public String toString() {
+      return "SessionOpened[" + session + "]";
+    }
+  }
+
+  /** The session has ended. Nobody can resume it. */
+  record SessionEnded(String session) implements JournalRecord, StoredRecord {
+  }
+
+  /**
+   * The answer to a call. Without a result and a failure, it says that the caller has received what the call removed.
+   *
+   * @param result the result; null if the call failed
+   * @param failure the failure; null if the call succeeded
+   * @param removed what the call removed, and the caller has not confirmed; null for nothing
+   */
+  record Answer(String session, long callId, Value result, HoldfastException failure, Removed removed) {
+    public Answer(String session, long callId, Value result, HoldfastException failure) {
+      this(session, callId, result, failure, null);
+    }
+
+    /** The caller has received the answer. */
+    public static Answer received(String session, long callId) {
+      return new Answer(session, callId, null, null);
+    }
+
+    public boolean isReceived() {
+      return result == null && failure == null;
+    }
+  }
+
+  /**
+   * What a call has removed. It goes back if the session ends before it has confirmed the answer.
+   *
+   * @param from the first of the facts that removed it, from 0 in the turn of the call
+   * @param count how many facts that may have been
+   * @param facts in a snapshot, which has no turns: what the object takes back, encoded; empty in a turn
+   */
+  record Removed(int from, int count, List<byte[]> facts) {
+  }
+
+  /**
+   * The progress of a session when one of its calls made facts.
+   *
+   * @param floor the session has the answers of all its calls below this number, except for the open ones
+   * @param open the open calls below the floor, ascending; null for none
+   */
+  record Progress(String session, long floor, long[] open) {
+  }
+}

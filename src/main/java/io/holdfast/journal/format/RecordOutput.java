@@ -1,0 +1,154 @@
+package io.holdfast.journal.format;
+
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A buffer for writing records. Numbers have a variable length, as in protocol buffers; texts and bytes follow their
+ * length.
+ */
+@ApiStatus.Internal
+public final class RecordOutput {
+  private byte[] bytes;
+  private int length;
+
+  public RecordOutput(int expected) {
+    bytes = new byte[expected];
+  }
+
+  private void reserve(int more) {
+    if (bytes.length - length < more) {
+      bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(length, more), (int) Math.min(2L * bytes.length, 1 << 30)));
+    }
+  }
+
+  public RecordOutput octet(int value) {
+    reserve(1);
+    bytes[length++] = (byte) value;
+    return this;
+  }
+
+  /** @param value usually 0 or more; a negative number takes ten bytes */
+  RecordOutput number(long value) {
+    reserve(10);
+    long left = value;
+    while ((left & ~0x7FL) != 0) {
+      bytes[length++] = (byte) (left & 0x7F | 0x80);
+      left >>>= 7;
+    }
+    bytes[length++] = (byte) left;
+    return this;
+  }
+
+  RecordOutput raw(byte[] source, int offset, int count) {
+    reserve(count);
+    System.arraycopy(source, offset, bytes, length, count);
+    length += count;
+    return this;
+  }
+
+  RecordOutput bytes(byte[] value) {
+    return number(value.length).raw(value, 0, value.length);
+  }
+
+  RecordOutput text(String value) {
+    return bytes(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes the value as JSON, after its length. */
+  RecordOutput value(Value value) {
+    int before = length;
+    octet(0);
+    if (PlainJson.write(this, value)) {
+      return behindLength(before);
+    }
+    length = before;
+    return bytes(ValueJson.toBytes(value));
+  }
+
+  /** Writes the fact as JSON, after its length. */
+  RecordOutput fact(FactCodec codec, Object fact) {
+    int before = length;
+    octet(0);
+    if (codec.writePlain(this, fact)) {
+      return behindLength(before);
+    }
+    length = before;
+    return bytes(ValueJson.toBytes(codec.form(fact)));
+  }
+
+  /**
+   * Inserts the length before what was written since. One byte is reserved for the length; if that is too little, the
+   * bytes are moved.
+   */
+  private RecordOutput behindLength(int before) {
+    int count = length - before - 1;
+    if (count < 0x80) {
+      bytes[before] = (byte) count;
+      return this;
+    }
+    byte[] written = Arrays.copyOfRange(bytes, before + 1, length);
+    length = before;
+    return bytes(written);
+  }
+
+  /**
+   * Writes the characters as bytes.
+   *
+   * @return false if one of them is not ASCII or needs an escape in JSON; then only a part was written
+   */
+  boolean ascii(String text) {
+    int count = text.length();
+    reserve(count);
+    for (int i = 0; i < count; i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+        return false;
+      }
+      bytes[length + i] = (byte) c;
+    }
+    length += count;
+    return true;
+  }
+
+  /** Writes the number in decimal digits. */
+  RecordOutput digits(long value) {
+    if (value < 0 || value > Integer.MAX_VALUE) {
+      ascii(Long.toString(value));
+      return this;
+    }
+    reserve(10);
+    int left = (int) value;
+    int digits = 1;
+    for (int more = left / 10; more > 0; more /= 10) {
+      digits++;
+    }
+    for (int at = length + digits - 1; at >= length; at--) {
+      bytes[at] = (byte) ('0' + left % 10);
+      left /= 10;
+    }
+    length += digits;
+    return this;
+  }
+
+  /** Writes four bytes, the highest first. */
+  RecordOutput word(int value) {
+    return octet(value >>> 24).octet(value >>> 16).octet(value >>> 8).octet(value);
+  }
+
+  public int length() {
+    return length;
+  }
+
+  /** The bytes written so far; not a copy. */
+  byte[] array() {
+    return bytes;
+  }
+
+  public byte[] toBytes() {
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+  }
+}

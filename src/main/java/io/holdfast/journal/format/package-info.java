@@ -1,0 +1,2 @@
+/** The bytes of records, facts and entries. Knows neither files nor Ratis. */
+package io.holdfast.journal.format;

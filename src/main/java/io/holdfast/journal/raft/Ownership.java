@@ -1,0 +1,92 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.snapshot.Snapshots;
+import io.holdfast.journal.write.LeaderTerm;
+import io.holdfast.journal.write.RecordQueue;
+import io.holdfast.journal.write.ReplicatedLog;
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What Ratis adds to a {@link LeaderTerm}: the way of its entries into the log and back, and its snapshots. */
+@ApiStatus.Internal
+public final class Ownership {
+  /** What one term needs of the journal. */
+  public interface Terms {
+    RecordQueue queue(long term, RecordQueue.Submission submission);
+
+    Snapshots snapshots(RecordQueue queue, EntryReplay replayed) throws IOException;
+
+    /** An entry was not stored. */
+    void lost(Ownership term, Throwable why);
+  }
+
+  private final RaftServer.Division division;
+  private final Terms terms;
+  private final ClientId client = ClientId.randomId();
+  private final ReplicatedLog.Term term;
+  private final LeaderTerm journal;
+  private final Snapshots snapshots;
+  private long calls; // belongs to the thread that submits the one entry
+
+  /** @param replayed what was read before the term */
+  public Ownership(RaftServer.Division division, ReplicatedLog.Term term, Terms terms, LogHead head,
+      EntryReplay replayed)
+      throws IOException {
+    this.division = division;
+    this.term = term;
+    this.terms = terms;
+    journal = new LeaderTerm(head, submission -> terms.queue(term.number(), submission), this::submit,
+        System::nanoTime, VoterSettings.leastElectionMs());
+    snapshots = terms.snapshots(journal.queue(), replayed);
+  }
+
+  public ReplicatedLog.Term term() {
+    return term;
+  }
+
+  public LeaderTerm journal() {
+    return journal;
+  }
+
+  public RecordQueue queue() {
+    return journal.queue();
+  }
+
+  public Snapshots snapshots() {
+    return snapshots;
+  }
+
+  private void submit(byte[] entry) {
+    RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(client)
+        .setServerId(division.getId()).setGroupId(division.getGroup().getGroupId()).setCallId(++calls)
+        .setType(RaftClientRequest.writeRequestType())
+        .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry))).build();
+    try { // the server has the same method, but it blocks a thread for each request
+      ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request).whenComplete((reply, failure) -> {
+        if (failure != null || !reply.isSuccess()) {
+          terms.lost(this, failure != null ? failure : reply.getException());
+        }
+      });
+    } catch (IOException e) {
+      terms.lost(this, e);
+    }
+  }
+
+  /**
+   * An entry was stored by most voters.
+   *
+   * @return the batch, if it is the one that this term has submitted; its facts need not be replayed. Otherwise null
+   */
+  RecordQueue.Batch stored(LogEntryProto entry) {
+    return entry.getStateMachineLogEntry().getClientId().equals(client.toByteString()) ? journal.stored() : null;
+  }
+}

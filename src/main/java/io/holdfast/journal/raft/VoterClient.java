@@ -1,0 +1,123 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.raft.VoterConnection.FrameKind;
+import io.holdfast.journal.raft.VoterConnection.VoterFrame;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/** Sends requests to one other voter, on the thread of the caller. Keeps a connection between them. Thread-safe. */
+final class VoterClient {
+  /** TCP doubles its pauses while the network is cut. A new connection notices sooner that it is back. */
+  static final long LONGEST_SILENCE_MS = 2_000;
+  private static final int LONGEST_CONNECT_MS = 1_000;
+  /** The first handshake of a JVM takes seconds on a busy machine. */
+  private static final long LONGEST_HANDSHAKE_MS = 10_000;
+
+  private final Supplier<InetSocketAddress> address;
+  private final SSLContext tls;
+  private final LongSupplier nanos;
+  private final AtomicReference<VoterConnection> idle = new AtomicReference<>();
+  private final Set<VoterConnection> inUse = ConcurrentHashMap.newKeySet();
+  private volatile Runnable whenBusy = () -> { };
+
+  /** @param address where the voter listens now; gives null if that is not known */
+  VoterClient(Supplier<InetSocketAddress> address, SSLContext tls, LongSupplier nanos) {
+    this.address = address;
+    this.tls = tls;
+    this.nanos = nanos;
+  }
+
+  /** Runs the task each time that the voter says that it lives, but has no reply yet. */
+  void whenBusy(Runnable task) {
+    whenBusy = task;
+  }
+
+  /** Returns the reply. */
+  byte[] ask(FrameKind kind, byte[] request) throws IOException {
+    VoterFrame reply;
+    try {
+      VoterConnection kept = idle.getAndSet(null);
+      reply = exchange(kept == null ? connect() : kept, kind, request);
+    } catch (IOException e) { // Ratis would take a SocketTimeoutException for an interruption, and stop for good
+      throw new IOException("the voter at " + address.get() + " does not answer: " + e, e);
+    }
+    if (reply.kind() != FrameKind.REPLY) {
+      throw new IOException(new String(reply.body(), StandardCharsets.UTF_8));
+    }
+    return reply.body();
+  }
+
+  private VoterFrame exchange(VoterConnection connection, FrameKind kind, byte[] request) throws IOException {
+    connection.progress();
+    inUse.add(connection);
+    VoterFrame reply;
+    try {
+      connection.write(kind, request);
+      for (reply = connection.read(); reply.kind() == FrameKind.BUSY; reply = connection.read()) {
+        whenBusy.run();
+      }
+    } catch (IOException e) {
+      connection.close();
+      throw e;
+    } finally {
+      inUse.remove(connection);
+    }
+    keep(connection);
+    return reply;
+  }
+
+  private VoterConnection connect() throws IOException {
+    InetSocketAddress now = address.get();
+    if (now == null) {
+      throw new IOException("it is not in the cluster now");
+    }
+    VoterConnection connection = new VoterConnection(SocketChannel.open(), nanos);
+    inUse.add(connection);
+    try {
+      connection.connect(now, LONGEST_CONNECT_MS);
+      connection.shakeHands(tls, true);
+      return connection;
+    } catch (IOException e) {
+      connection.close();
+      throw e;
+    } finally {
+      inUse.remove(connection);
+    }
+  }
+
+  /** @param connection null for none */
+  private void keep(VoterConnection connection) {
+    VoterConnection before = idle.getAndSet(connection);
+    if (before != null) {
+      before.close();
+    }
+  }
+
+  /** Opens a connection ahead of time, so that an election does not wait for a handshake. */
+  void connectAhead() {
+    try {
+      keep(connect());
+    } catch (IOException away) {
+      keep(null); // the next request tries again
+    }
+  }
+
+  /** Fails the requests that make no progress. A socket has no timeout for writing. */
+  void endSilent() {
+    inUse.stream().filter(each -> each.silentMs() > (each.isTrusted() ? LONGEST_SILENCE_MS : LONGEST_HANDSHAKE_MS))
+        .forEach(VoterConnection::close);
+  }
+
+  void close() {
+    inUse.forEach(VoterConnection::close);
+    keep(null);
+  }
+}

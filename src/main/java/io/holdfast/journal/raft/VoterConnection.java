@@ -1,0 +1,112 @@
+package io.holdfast.journal.raft;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A connection between two voters, with mutual TLS. A frame is its kind, its length in 4 bytes, and one of Ratis's
+ * messages. One thread at a time uses it, and blocks; any thread may close it, which ends the wait.
+ */
+final class VoterConnection {
+  /** Ratis sends snapshots in parts of 16 MiB, and entries are shorter. */
+  static final int LONGEST_BYTES = 64 << 20;
+  /** A TLS record. Each counts as progress, so a long frame may take its time. */
+  private static final int PIECE_BYTES = 16 << 10;
+
+  /** What a frame is. Its position here is its byte on the wire: add new ones at the end. */
+  enum FrameKind {
+    VOTE, ENTRIES, SNAPSHOT, ELECTION, REPLY,
+    /** In place of a reply, with the reason as text. */
+    FAILURE,
+    /** Before a reply that takes long, because the disk is slow: the voter lives. */
+    BUSY
+  }
+
+  record VoterFrame(FrameKind kind, byte[] body) {
+  }
+
+  private final SocketChannel channel; // unlike a plain socket, it lets Ratis interrupt a thread that waits
+  private final LongSupplier nanos;
+  private volatile DataInputStream in; // null before the handshake
+  private DataOutputStream out;
+  private volatile long progressNs;
+
+  VoterConnection(SocketChannel channel, LongSupplier nanos) {
+    this.channel = channel;
+    this.nanos = nanos;
+    progress();
+  }
+
+  void connect(InetSocketAddress address, int timeoutMs) throws IOException {
+    channel.socket().connect(address, timeoutMs);
+  }
+
+  void shakeHands(SSLContext tls, boolean asClient) throws IOException {
+    channel.socket().setTcpNoDelay(true);
+    channel.socket().setKeepAlive(true);
+    SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(channel.socket(), "voter",
+        channel.socket().getPort(), true);
+    secure.setUseClientMode(asClient);
+    secure.setNeedClientAuth(true);
+    secure.setEnabledProtocols(new String[] {"TLSv1.3"});
+    secure.startHandshake();
+    out = new DataOutputStream(new BufferedOutputStream(secure.getOutputStream(), PIECE_BYTES));
+    progress();
+    in = new DataInputStream(new BufferedInputStream(secure.getInputStream(), PIECE_BYTES));
+  }
+
+  /** Whether the other side has shown that it has the cluster's secret. */
+  boolean isTrusted() {
+    return in != null;
+  }
+
+  void write(FrameKind kind, byte[] body) throws IOException {
+    out.writeByte(kind.ordinal());
+    out.writeInt(body.length);
+    for (int at = 0; at < body.length; at += PIECE_BYTES) {
+      out.write(body, at, Math.min(PIECE_BYTES, body.length - at));
+      progress();
+    }
+    out.flush();
+  }
+
+  VoterFrame read() throws IOException {
+    int kind = in.readUnsignedByte();
+    int length = in.readInt();
+    if (kind >= FrameKind.values().length || length < 0 || length > LONGEST_BYTES) {
+      throw new IOException("no voter sends a frame of kind " + kind + " with " + length + " bytes");
+    }
+    byte[] body = new byte[length];
+    progress();
+    for (int at = 0; at < length; at += PIECE_BYTES) {
+      in.readFully(body, at, Math.min(PIECE_BYTES, length - at));
+      progress();
+    }
+    return new VoterFrame(FrameKind.values()[kind], body);
+  }
+
+  void progress() {
+    progressNs = nanos.getAsLong();
+  }
+
+  long silentMs() {
+    return (nanos.getAsLong() - progressNs) / 1_000_000;
+  }
+
+  /** Never waits: the goodbye of TLS would, if the network is cut. */
+  void close() {
+    try {
+      channel.close();
+    } catch (IOException closedAnyway) {
+      // nobody uses it again
+    }
+  }
+}

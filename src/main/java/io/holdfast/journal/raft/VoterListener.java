@@ -1,0 +1,123 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.raft.VoterConnection.FrameKind;
+import io.holdfast.journal.raft.VoterConnection.VoterFrame;
+import io.holdfast.journal.write.JournalThreads;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+
+/** Answers the requests of other voters. Each connection has a thread, and one request at a time. */
+final class VoterListener {
+  /** Each other voter needs two at most. Beyond this, a new connection displaces a stranger, or the most silent. */
+  static final int MOST_CONNECTIONS = 64;
+  private static final long BUSY_EVERY_MS = 100;
+  private static final long ACCEPT_AGAIN_NS = 100_000_000;
+
+  /** Gives a request to Ratis. */
+  interface Responder {
+    CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException;
+  }
+
+  private final SSLContext tls;
+  private final LongSupplier nanos;
+  private final Responder responder;
+  private final ServerSocketChannel socket;
+  private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
+  private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
+
+  /** Listens at any free port of this address. */
+  VoterListener(String host, SSLContext tls, LongSupplier nanos, Responder responder) throws IOException {
+    this.tls = tls;
+    this.nanos = nanos;
+    this.responder = responder;
+    socket = ServerSocketChannel.open().bind(new InetSocketAddress(host, 0), MOST_CONNECTIONS * 2);
+    JournalThreads.named("voter-accept").newThread(this::accept).start();
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) socket.socket().getLocalSocketAddress();
+  }
+
+  private void accept() {
+    while (socket.isOpen()) {
+      try {
+        VoterConnection next = new VoterConnection(socket.accept(), nanos);
+        if (connections.size() >= MOST_CONNECTIONS) {
+          connections.stream().min(Comparator.comparing(VoterConnection::isTrusted)
+              .thenComparingLong(each -> -each.silentMs())).ifPresent(this::end);
+        }
+        connections.add(next);
+        JournalThreads.named("voter-answer").newThread(() -> serve(next)).start();
+      } catch (IOException closedOrOutOfFiles) {
+        LockSupport.parkNanos(ACCEPT_AGAIN_NS);
+      }
+    }
+  }
+
+  private void serve(VoterConnection connection) {
+    try {
+      connection.shakeHands(tls, false);
+      while (socket.isOpen()) {
+        answer(connection, connection.read());
+      }
+    } catch (IOException | InterruptedException over) {
+      // a voter connects again, and a stranger is not worth a line
+    } finally {
+      end(connection);
+    }
+  }
+
+  private void answer(VoterConnection connection, VoterFrame request) throws IOException, InterruptedException {
+    long began = epoch.get();
+    CompletableFuture<? extends MessageLite> reply;
+    try {
+      reply = responder.answer(request);
+    } catch (IOException | RuntimeException e) {
+      reply = CompletableFuture.failedFuture(e);
+    }
+    while (true) {
+      try {
+        connection.write(FrameKind.REPLY, reply.get(BUSY_EVERY_MS, TimeUnit.MILLISECONDS).toByteArray());
+        return;
+      } catch (ExecutionException e) {
+        connection.write(FrameKind.FAILURE, String.valueOf(e.getCause()).getBytes(StandardCharsets.UTF_8));
+        return;
+      } catch (TimeoutException notYet) {
+        if (epoch.get() == began) {
+          connection.write(FrameKind.BUSY, new byte[0]);
+        } else {
+          reply = CompletableFuture.failedFuture(new IOException("the log has failed or was closed; send again"));
+        }
+      }
+    }
+  }
+
+  /** Fails the requests that wait now. Their senders would wait for as long as this voter says that it is busy. */
+  void failWaiting() {
+    epoch.incrementAndGet();
+  }
+
+  private void end(VoterConnection connection) {
+    connections.remove(connection);
+    connection.close();
+  }
+
+  void close() throws IOException {
+    socket.close();
+    connections.forEach(this::end);
+  }
+}

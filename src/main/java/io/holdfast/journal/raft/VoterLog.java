@@ -1,0 +1,330 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.write.RecordQueue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the log of a cluster: replays what other owners have written, and says when this host owns the log. A host
+ * that owned it has applied facts that may never have been stored. So when another host takes over, it forgets
+ * everything and replays the log from the beginning.
+ *
+ * <p>Ratis calls most of the methods on one thread, the one that applies entries; the others say so.
+ */
+@ApiStatus.Internal
+public final class VoterLog extends BaseStateMachine implements StateMachineStorage {
+  private static final Logger log = LoggerFactory.getLogger(VoterLog.class);
+
+  /** What happens to the log. */
+  public interface Events {
+    /** Begins the term of this host. */
+    Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException;
+
+    /** The owner's batch is stored at this place. */
+    void stored(Ownership owner, RecordQueue.Batch batch, TermIndex at);
+
+    /** The log says that this host votes, so from now on there must be a log. */
+    void isVoter() throws IOException;
+
+    /** An entry of another owner was replayed, or one without records. */
+    void followed(EntryReplay replayed);
+
+    /** The log could not be written, so Ratis writes nothing more to it. Called on any thread. */
+    void failed(Throwable why);
+
+    /** The log has something that this host cannot read, so it applies nothing more. */
+    void unreadable(Throwable why);
+
+    /** Writes a snapshot of what was replayed. Blocks. */
+    void writeSnapshot(TermIndex from) throws IOException;
+  }
+
+  private interface Reading {
+    void run() throws IOException;
+  }
+
+  private final LogFiles files;
+  private final Replica replica;
+  private final Events events;
+  private final Executor worker;
+  private EntryReplay replay;
+  private boolean unreadable;
+  private volatile RaftLog entries; // null until it is needed
+  private volatile SnapshotInfo latest; // null if there is none
+  private boolean leads; // guarded by this: the first entry of this host's term comes next
+  private volatile Ownership owner; // null while another host owns the log; written under the lock
+  private volatile CompletableFuture<Void> forgetting; // what this host did as an owner; null if there is nothing
+
+  /** @param worker runs what forgets the objects of an owner */
+  public VoterLog(LogFiles files, Replica replica, Events events, Executor worker) {
+    this.files = files;
+    this.replica = replica;
+    this.events = events;
+    this.worker = worker;
+  }
+
+  /** The term of this host; null while another host owns the log. Callable from any thread. */
+  public Ownership owner() {
+    return owner;
+  }
+
+  // ---------------------------------------------------------------- entries
+
+  @Override
+  public void initialize(RaftServer raft, RaftGroupId group, RaftStorage storage) throws IOException {
+    super.initialize(raft, group, storage);
+    getLifeCycle().startAndTransition(this::replaySnapshot, IOException.class);
+  }
+
+  private void replaySnapshot() throws IOException {
+    replica.begin();
+    lookForSnapshot();
+    replay = new EntryReplay(files, replica::replay, read -> { });
+    TermIndex at = replay.snapshot();
+    if (at != null) {
+      setLastAppliedTermIndex(at);
+    }
+  }
+
+  /** Replays everything up to the last applied entry, if this host has owned the log since it was last replayed. */
+  private void catchUp() throws IOException {
+    CompletableFuture<Void> running = forgetting;
+    if (running == null) {
+      return;
+    }
+    running.join();
+    forgetting = null;
+    long last = getLastAppliedTermIndex().getIndex();
+    replay = new EntryReplay(files, replica::replay, read -> { });
+    TermIndex at = replay.snapshot();
+    RaftLog entries = division().getRaftLog();
+    for (long index = at == null ? 0 : at.getIndex() + 1; index <= last; index++) {
+      LogEntryProto entry = entries.get(index);
+      if (entry.hasStateMachineLogEntry()) {
+        replay.entry(entry);
+      } else {
+        replay.passed(TermIndex.valueOf(entry));
+      }
+    }
+  }
+
+  /** The last entry that the disk has. Called for each entry of another owner, on any thread. */
+  public long lastOnDisk() {
+    RaftLog known = entries;
+    if (known == null) {
+      try {
+        known = division().getRaftLog();
+      } catch (IOException e) {
+        return RaftLog.INVALID_LOG_INDEX; // it is being closed
+      }
+      entries = known;
+    }
+    return known.getFlushIndex();
+  }
+
+  private RaftServer.Division division() throws IOException {
+    return getServer().join().getDivision(getGroupId());
+  }
+
+  @Override
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    LogEntryProto entry = transaction.getLogEntry();
+    read(() -> {
+      catchUp();
+      Ownership now = owner;
+      RecordQueue.Batch own = now == null ? null : now.stored(entry);
+      updateLastAppliedTermIndex(TermIndex.valueOf(entry));
+      if (own != null) {
+        events.stored(now, own, TermIndex.valueOf(entry));
+      } else {
+        replay.entry(entry);
+        events.followed(replay);
+      }
+    });
+    return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  /** Never throws: Ratis would close the log without telling anybody, or spin for ever if it is being closed. */
+  private void read(Reading reading) {
+    try {
+      if (!unreadable) {
+        reading.run();
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      unreadable = true;
+      events.unreadable(e);
+    }
+  }
+
+  /** An entry without records. The first one of each term is such an entry. */
+  @Override
+  public void notifyTermIndexUpdated(long newTerm, long index) {
+    read(() -> {
+      catchUp();
+      super.notifyTermIndexUpdated(newTerm, index);
+      replay.passed(getLastAppliedTermIndex());
+      if (begins(newTerm)) {
+        replica.own();
+        if (owner == null) { // the end of the term may have overtaken its beginning
+          replica.disown();
+          replica.begin();
+        }
+      }
+    });
+  }
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+    if (voters.getPeersList().stream().noneMatch(peer -> peer.getId().equals(getId().toByteString()))) {
+      return; // this host is about to get a vote, or has lost it
+    }
+    try {
+      events.isVoter();
+    } catch (IOException e) {
+      throw new IllegalStateException("the file journal.json cannot be written", e);
+    }
+  }
+
+  private synchronized boolean begins(long newTerm) throws IOException {
+    if (!leads || owner != null) {
+      return false;
+    }
+    owner = events.begin(division(), newTerm, replay);
+    return true;
+  }
+
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    events.failed(cause);
+  }
+
+  // ---------------------------------------------------------------- who owns the log
+
+  @Override
+  public synchronized void notifyLeaderReady() {
+    leads = true;
+  }
+
+  /** Called on any thread, with locks of Ratis. */
+  @Override
+  public synchronized void notifyNotLeader(Collection<TransactionContext> pending) {
+    leads = false;
+    Ownership before = owner;
+    if (before != null) {
+      before.term().end();
+      owner = null;
+      replica.disown();
+      forgetting = CompletableFuture.runAsync(() -> {
+        before.journal().end("another host owns the objects now");
+        replica.begin();
+      }, worker);
+    }
+  }
+
+  // ---------------------------------------------------------------- snapshots
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return this;
+  }
+
+  @Override
+  public void init(RaftStorage storage) {
+    // initialize() reads the snapshot
+  }
+
+  /** Called for each entry that is sent to another voter, on any thread. */
+  @Override
+  public SnapshotInfo getLatestSnapshot() {
+    return latest;
+  }
+
+  private void lookForSnapshot() throws IOException {
+    Path file = files.snapshot();
+    TermIndex at = file == null ? null : LogFiles.at(file);
+    latest = file == null ? null : new SingleFileSnapshotInfo(new FileInfo(file, null), at.getTerm(), at.getIndex());
+  }
+
+  @Override
+  public void format() {
+    // a new log has no snapshots
+  }
+
+  @Override
+  public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
+    files.deleteOldSnapshots();
+  }
+
+  /**
+   * Says up to which entry Ratis may shorten the log. An owner writes snapshots beside its work. A follower has nothing
+   * else to do, so it writes one here.
+   */
+  @Override
+  public long takeSnapshot() throws IOException {
+    read(this::catchUp);
+    if (unreadable) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
+    if (owner == null) {
+      events.writeSnapshot(replay.whole());
+    }
+    lookForSnapshot();
+    return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();
+  }
+
+  /**
+   * A snapshot has arrived from the owner. It replaces the files after this. Ratis does not force it to the disk, so a
+   * power cut could leave neither. Called on any thread.
+   */
+  @Override
+  public void pause() {
+    try {
+      files.syncArrived();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the snapshot of the owner could not be written to the disk", e);
+    }
+    getLifeCycle().transition(LifeCycle.State.PAUSING);
+    getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /** The snapshot is in its place. */
+  @Override
+  public void reinitialize() throws IOException {
+    files.syncInstalled();
+    CompletableFuture<Void> running = forgetting;
+    if (running != null) {
+      running.join();
+      forgetting = null;
+    }
+    lookForSnapshot();
+    read(this::replaySnapshot);
+    getLifeCycle().transition(LifeCycle.State.STARTING);
+    getLifeCycle().transition(LifeCycle.State.RUNNING);
+  }
+}

@@ -1,0 +1,246 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.raft.VoterConnection.FrameKind;
+import io.holdfast.journal.raft.VoterConnection.VoterFrame;
+import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.wire.ClusterIdentity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Carries Raft's messages between voters. Ratis has a thread for each follower anyway, so that thread writes to the
+ * socket and reads the reply itself: an entry wakes no thread of a network library.
+ */
+@ApiStatus.Internal
+public final class VoterTransport implements ServerFactory, RaftServerRpc {
+  private static final long WATCH_EVERY_MS = 250;
+
+  /** Ratis makes this by its name, so it must be public. */
+  public static final class OfVoters implements RpcType {
+    @Override
+    public String name() {
+      return OfVoters.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+      return parameters.get(name(), VoterTransport.class);
+    }
+  }
+
+  private final String host;
+  private final SSLContext tls;
+  private final VoteGuard guard;
+  private final Function<String, InetSocketAddress> addresses;
+  private final Map<String, VoterClient> clients = new ConcurrentHashMap<>(); // by the id of the voter
+  private final ScheduledExecutorService watchdog =
+      Executors.newSingleThreadScheduledExecutor(JournalThreads.named("voter-watchdog"));
+  private RaftServer server;
+  private volatile VoterListener listener; // null before the start
+
+  /**
+   * @param host the address on which this voter listens, at any free port
+   * @param addresses where the voter with an id listens now; null if that is not known
+   */
+  public VoterTransport(String host, ClusterIdentity identity, VoteGuard guard,
+      Function<String, InetSocketAddress> addresses) {
+    this.host = host;
+    this.guard = guard;
+    this.addresses = addresses;
+    tls = identity.sslContext();
+  }
+
+  /** Lets a server with the {@linkplain RatisSettings#voter settings of a voter} use this transport. */
+  Parameters parameters() {
+    Parameters parameters = new Parameters();
+    parameters.put(OfVoters.class.getName(), this, VoterTransport.class);
+    return parameters;
+  }
+
+  @Override
+  public RpcType getRpcType() {
+    return new OfVoters();
+  }
+
+  @Override
+  public RaftServerRpc newRaftServerRpc(RaftServer own) {
+    server = own;
+    return this;
+  }
+
+  /** No heartbeat leaves while an entry is unanswered. Slow disks must not make the owner think that it is alone. */
+  @Override
+  public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+    client(follower.getId().toString()).whenBusy(follower::updateLastRpcResponseTime);
+    return LogAppender.newLogAppenderDefault(division, leader, follower);
+  }
+
+  @Override
+  public void start() throws IOException {
+    listener = new VoterListener(host, tls, System::nanoTime, this::answer);
+    watchdog.scheduleWithFixedDelay(() -> clients.values().forEach(VoterClient::endSilent), WATCH_EVERY_MS,
+        WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public InetSocketAddress getInetSocketAddress() {
+    return listener == null ? null : listener.address();
+  }
+
+  @Override
+  public void close() throws IOException {
+    watchdog.shutdown();
+    clients.values().forEach(VoterClient::close);
+    if (listener != null) {
+      listener.close();
+    }
+  }
+
+  // ---------------------------------------------------------------- requests of this voter
+
+  @Override
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    return RequestVoteReplyProto.parseFrom(ask(FrameKind.VOTE, request.getServerRequest(), request));
+  }
+
+  @Override
+  public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+    return AppendEntriesReplyProto.parseFrom(ask(FrameKind.ENTRIES, request.getServerRequest(), request));
+  }
+
+  @Override
+  public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+    try {
+      return InstallSnapshotReplyProto.parseFrom(ask(FrameKind.SNAPSHOT, request.getServerRequest(), request));
+    } catch (IOException e) { // Ratis would read and send the snapshot again without a pause
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_EVERY_MS));
+      throw e;
+    }
+  }
+
+  @Override
+  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+      throws IOException {
+    return StartLeaderElectionReplyProto.parseFrom(ask(FrameKind.ELECTION, request.getServerRequest(), request));
+  }
+
+  private byte[] ask(FrameKind kind, RaftRpcRequestProto envelope, MessageLite request) throws IOException {
+    String voter = envelope.getReplyId().toStringUtf8();
+    if (addresses.apply(voter) == null) {
+      throw new IOException("the voter " + voter + " is not in the cluster now");
+    }
+    return client(voter).ask(kind, request.toByteArray());
+  }
+
+  private VoterClient client(String voter) {
+    return clients.computeIfAbsent(voter, id -> new VoterClient(() -> addresses.apply(id), tls, System::nanoTime));
+  }
+
+  /** The voter has come, perhaps at another port. Returns at once. */
+  public void connectAhead(String voter) {
+    JournalThreads.named("voter-connect").newThread(client(voter)::connectAhead).start();
+  }
+
+  @Override
+  public void handleException(RaftPeerId voter, Exception e, boolean reconnect) {
+    // a connection that fails is closed at once
+  }
+
+  @Override
+  public void addRaftPeers(Collection<RaftPeer> peers) {
+    // their addresses are looked up for each connection
+  }
+
+  // ---------------------------------------------------------------- requests of the others
+
+  /** The log has failed or was closed. Ratis then never answers some entries that were on their way to the disk. */
+  public void failWaiting() {
+    VoterListener started = listener;
+    if (started != null) {
+      started.failWaiting();
+    }
+  }
+
+  private CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException {
+    switch (request.kind()) {
+      case ENTRIES -> {
+        AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.body());
+        return ((RaftServerAsynchronousProtocol) addressee(entries.getServerRequest())) // saves a thread
+            .appendEntriesAsync(entries).thenCompose(reply -> guard.allows(reply)
+                ? CompletableFuture.completedFuture(reply)
+                : CompletableFuture.failedFuture(new IOException("the disk does not have the entry yet")));
+      }
+      case VOTE -> {
+        RequestVoteRequestProto vote = RequestVoteRequestProto.parseFrom(request.body());
+        addressee(vote.getServerRequest());
+        if (guard.refuses(vote)) {
+          throw new IOException("there may be an owner");
+        }
+        return CompletableFuture.completedFuture(server.requestVote(vote));
+      }
+      case ELECTION -> {
+        StartLeaderElectionRequestProto election = StartLeaderElectionRequestProto.parseFrom(request.body());
+        addressee(election.getServerRequest());
+        return CompletableFuture.completedFuture(server.startLeaderElection(election));
+      }
+      case SNAPSHOT -> {
+        InstallSnapshotRequestProto part = InstallSnapshotRequestProto.parseFrom(request.body());
+        addressee(part.getServerRequest());
+        return CompletableFuture.supplyAsync(() -> install(part),
+            task -> JournalThreads.named("voter-snapshot").newThread(task).start());
+      }
+      default -> throw new IOException(request.kind() + " is no request");
+    }
+  }
+
+  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part) {
+    try {
+      return server.installSnapshot(part);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** This voter may have got the port that another one had before; its reply must not count twice. */
+  private RaftServer.Division addressee(RaftRpcRequestProto envelope) throws IOException {
+    if (!envelope.getReplyId().equals(server.getId().toByteString())) {
+      throw new IOException("another voter listens at this port now");
+    }
+    return server.getDivision(ProtoUtils.toRaftGroupId(envelope.getRaftGroupId()));
+  }
+}

@@ -1,0 +1,148 @@
+package io.holdfast.journal.snapshot;
+
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.write.DiskRoom;
+import io.holdfast.journal.write.RecordQueue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Writes a snapshot beside the work of the host whenever its log has grown enough, and has the log shortened. The log
+ * is replayed from the index at which the snapshot began, without the facts that an object already has.
+ */
+@ApiStatus.Internal
+public final class Snapshots {
+  private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
+
+  private static final int REST = 10;
+
+  private final JournalOptions options;
+  private final LogFiles files;
+  private final Replica replica;
+  private final RecordQueue queue;
+  private final DiskRoom room;
+  private final LogHead head;
+  private final Executor writer;
+  private final Consumer<Runnable> shortener;
+
+  // of the log since the latest snapshot; changed by the log's writer
+  private volatile TermIndex whole; // the last entry that does not end within a record
+  private long bytes;
+  private long records;
+  private volatile long snapshotBytes; // the size of the latest snapshot
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private volatile boolean grown; // since the latest try
+  private volatile long neededBytes; // free, for the snapshot that found no room; 0 if there is none
+  private volatile long restUntilNs = System.nanoTime();
+
+  /**
+   * @param replayed what was read before
+   * @param head what each entry says
+   * @param writer runs what writes and deletes files
+   * @param shortener deletes what a new snapshot replaces, then runs what it was given
+   */
+  public Snapshots(JournalOptions options, LogFiles files, EntryReplay replayed, Replica replica, RecordQueue queue,
+      DiskRoom room, LogHead head, Executor writer, Consumer<Runnable> shortener) throws IOException {
+    this.options = options;
+    this.files = files;
+    this.replica = replica;
+    this.queue = queue;
+    this.room = room;
+    this.head = head;
+    this.writer = writer;
+    this.shortener = shortener;
+    whole = replayed.whole();
+    bytes = replayed.bytes(); // otherwise many short runs would make an endless log
+    grown = bytes > 0;
+    Path latest = files.snapshot();
+    snapshotBytes = latest == null ? 0 : Files.size(latest);
+    files.deleteOldSnapshots();
+  }
+
+  /**
+   * By how many bytes the log grows before the next snapshot. At a fixed distance, data that keeps growing would be
+   * written again and again, at a quadratic cost.
+   */
+  public static long dueAfter(JournalOptions options, long latestSnapshotBytes) {
+    return Math.max(options.getSnapshotBytes(), latestSnapshotBytes);
+  }
+
+  /** The log has got another entry. Begins a snapshot if it is time for one. */
+  public void written(RecordQueue.Batch batch, TermIndex at) {
+    if (!batch.endsAmidRecord()) {
+      whole = at;
+    }
+    bytes += batch.entry().length;
+    records += batch.records();
+    grown = true;
+    if ((bytes >= dueAfter(options, snapshotBytes) || records >= options.getSnapshotRecords())
+        && queue.isOpen() && busy.compareAndSet(false, true)) {
+      bytes = 0;
+      records = 0;
+      make();
+    }
+  }
+
+  /**
+   * Shortens the log early if the disk is nearly full: dropped data takes space until then. Called regularly. A try
+   * writes as much as there is room for, so the next one waits ten times as long as it took. A snapshot that found no
+   * room is made as soon as there is enough.
+   */
+  public void makeRoom() {
+    boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
+    if (mayFit && System.nanoTime() - restUntilNs >= 0 && queue.isOpen() && busy.compareAndSet(false, true)) {
+      make();
+    }
+  }
+
+  private void make() {
+    grown = false;
+    long beganNs = System.nanoTime();
+    long free = room.bytes();
+    try {
+      new SnapshotRun(files, replica, queue::barrier, room, head, writer, whole).run().onComplete(done -> {
+        long nowNs = System.nanoTime();
+        restUntilNs = nowNs + REST * (nowNs - beganNs);
+        if (done.succeeded()) {
+          snapshotBytes = done.result();
+          neededBytes = 0;
+          writer.execute(() -> shortener.accept(() -> busy.set(false)));
+        } else {
+          if (done.cause() instanceof SnapshotRun.NoRoom noRoom) {
+            lacksRoom(free, noRoom.snapshotBytes);
+          } else if (queue.isOpen()) {
+            neededBytes = 0; // more room would not help
+            log.warn("gave up a snapshot: {}; the log continues without it", String.valueOf(done.cause()));
+          }
+          busy.set(false);
+        }
+      });
+    } catch (RejectedExecutionException closed) { // the host is stopping
+      log.debug("no snapshot: the journal is being closed", closed);
+    }
+  }
+
+  /** Warns once until a snapshot succeeds. @param free when the try began */
+  private void lacksRoom(long free, long snapshot) {
+    boolean said = neededBytes > 0;
+    neededBytes = Math.max(room.neededFor(snapshot), free + free / 16 + 1); // what was free has proved too little
+    log.atLevel(said ? Level.DEBUG : Level.WARN).log("the journal cannot be shortened, so removed data still takes "
+        + "space: a snapshot of the remaining data has no room; {} free, about {} needed. Free that much or enlarge "
+        + "the volume, or drop more objects; the host then tries again", DiskRoom.megabytes(free),
+        DiskRoom.megabytes(neededBytes));
+  }
+}

@@ -1,0 +1,189 @@
+package io.holdfast.journal.tools;
+
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.files.JournalWalk;
+import io.holdfast.journal.files.JournalWalk.Location;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Turn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Removes the end of the log, after a given entry. The log and its snapshots are copied first, and nothing is deleted
+ * before the copy is on the disk. If the cut is interrupted, the log is still readable.
+ */
+@ApiStatus.Internal
+public final class JournalCut {
+  private final StoppedJournal journal;
+  private final LogFiles files;
+  private final long to;
+
+  /**
+   * What was removed.
+   *
+   * @param copy the directory with the copy of the log and its snapshots
+   * @param entries the number of readable entries that were removed
+   * @param facts the number of facts that each object lost, by the object's name
+   * @param unreadable whether an unreadable part was removed, too
+   */
+  public record Removal(Path copy, long entries, long records, Map<String, Long> facts, boolean unreadable) {
+    /** The number of lost facts of all objects. */
+    public long allFacts() {
+      return facts.values().stream().mapToLong(count -> count).sum();
+    }
+  }
+
+  /** @param to the index of the last entry to keep */
+  public JournalCut(StoppedJournal journal, long to) {
+    this.journal = journal;
+    this.files = journal.files();
+    this.to = to;
+  }
+
+  /** @throws BadJournal if the log cannot be cut there */
+  public Removal run() throws IOException {
+    List<SegmentFile> segments = files.segments();
+    Path snapshot = files.snapshot();
+    long from = snapshot == null ? 0 : LogFiles.at(snapshot).getIndex();
+    if (to < from) {
+      throw new BadJournal("cannot cut the log at entry " + to + ": the log begins with entry " + from
+          + (snapshot == null ? "" : "; earlier entries are only in the snapshot " + snapshot.getFileName())
+          + ". Choose --to " + from + " or higher");
+    }
+    long last = lastThatCanBeReached(segments, from);
+    if (to > last) {
+      throw new BadJournal("cannot cut the log at entry " + to + ": its last readable entry is " + last
+          + ". Choose --to " + from + " to " + last);
+    }
+    Losing losing = new Losing();
+    new JournalWalk(files, losing, read -> { }).go();
+    if (losing.entries == 0 && !losing.unreadable && to == last) {
+      throw new BadJournal("the log already ends with entry " + to + "; there is nothing to cut off");
+    }
+    Path copy = copy();
+    journal.leaveCluster(); // first, so that no host starts there with a part of its log
+    cut(segments);
+    return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable);
+  }
+
+  private static long lastThatCanBeReached(List<SegmentFile> segments, long from) throws IOException {
+    long last = from;
+    for (SegmentFile segment : segments) {
+      if (segment.first() > last + 1) {
+        break;
+      }
+      SegmentFile.Scan scan = segment.scan(found -> { });
+      last = Math.max(last, scan.lastIndex());
+      if (scan.problem() != null) {
+        break;
+      }
+    }
+    return last;
+  }
+
+  // ---------------------------------------------------------------- the copy
+
+  private Path copy() throws IOException {
+    int number = 1;
+    while (Files.exists(journal.directory().resolve("recovered-" + number))) {
+      number++;
+    }
+    Path copy = journal.directory().resolve("recovered-" + number);
+    try (Stream<Path> all = Files.walk(files.directory())) { // a directory comes before its contents
+      for (Path one : (Iterable<Path>) all::iterator) {
+        Path target = copy.resolve(files.directory().relativize(one).toString());
+        if (Files.isDirectory(one)) {
+          Files.createDirectories(target);
+        } else {
+          Files.copy(one, target);
+        }
+      }
+    }
+    try (Stream<Path> all = Files.walk(copy)) {
+      for (Path one : (Iterable<Path>) all::iterator) {
+        LogFiles.sync(one);
+      }
+    }
+    LogFiles.sync(journal.directory());
+    return copy;
+  }
+
+  // ---------------------------------------------------------------- the cut
+
+  private void cut(List<SegmentFile> segments) throws IOException {
+    for (int i = segments.size() - 1; i >= 0; i--) { // the last first, so the rest is always a valid log
+      SegmentFile segment = segments.get(i);
+      if (segment.first() > to) {
+        Files.delete(segment.path());
+        LogFiles.sync(segment.path().getParent());
+      } else {
+        cutWithin(segment);
+        return;
+      }
+    }
+  }
+
+  private void cutWithin(SegmentFile segment) throws IOException {
+    long[] end = {0};
+    SegmentFile.Scan scan = segment.scan(found -> {
+      if (found.index() == to) {
+        end[0] = found.end();
+      }
+    });
+    if (scan.problem() == null && scan.lastIndex() == to) {
+      return;
+    }
+    Path open = segment.isOpen() ? segment.path()
+        : segment.path().resolveSibling(SegmentFile.openName(segment.first()));
+    Files.move(segment.path(), open); // its name no longer says where it ends
+    LogFiles.truncate(open, end[0]);
+    LogFiles.sync(open.getParent());
+  }
+
+  // ---------------------------------------------------------------- what is lost
+
+  private final class Losing implements JournalWalk.Visitor {
+    private final Map<Long, String> names = new HashMap<>();
+    private final Map<String, Long> facts = new TreeMap<>();
+    private long entries;
+    private long records;
+    private boolean unreadable;
+
+    @Override
+    public void entry(Location at, Entry.Header header) {
+      if (!at.inSnapshot() && at.index() > to) {
+        entries++;
+      }
+    }
+
+    @Override
+    public void record(Location at, StoredRecord record) {
+      if (record.object() != null) {
+        names.put(record.incarnation(), record.object());
+      }
+      if (at.inSnapshot() || at.index() <= to) {
+        return;
+      }
+      records++;
+      if (record.incarnation() > 0) {
+        facts.merge(names.getOrDefault(record.incarnation(), "#" + record.incarnation()),
+            record instanceof Turn turn ? (long) turn.facts().size() : 0L, Long::sum);
+      }
+    }
+
+    @Override
+    public void problem(Location at, String what) {
+      unreadable |= !at.inSnapshot() && at.index() > to;
+    }
+  }
+}

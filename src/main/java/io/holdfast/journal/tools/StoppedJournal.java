@@ -1,0 +1,123 @@
+package io.holdfast.journal.tools;
+
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.JournalInUse;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.JournalWalk;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SchemaFile;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.StoredRecord;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A journal that no host is using. It holds the lock, so that no host can start meanwhile. Reading does not change it.
+ */
+@ApiStatus.Internal
+public final class StoppedJournal implements Closeable {
+  private final Path directory;
+  private final JournalLock lock;
+  private final JournalFile file;
+
+  private StoppedJournal(Path directory, JournalLock lock, JournalFile file) {
+    this.directory = directory;
+    this.lock = lock;
+    this.file = file;
+  }
+
+  /**
+   * Opens and locks a journal.
+   *
+   * @param directory as in {@link JournalOptions#getDirectory}
+   * @throws JournalInUse if a host uses it
+   * @throws BadJournal if there is none, or it is unusable
+   */
+  public static StoppedJournal open(Path directory) {
+    try {
+      JournalFile file = JournalFile.read(directory);
+      return new StoppedJournal(directory, JournalLock.take(directory), file);
+    } catch (IOException e) {
+      throw new BadJournal("the journal in " + directory + " cannot be opened (" + e + "); this user must be "
+          + "able to read its files and to write the file 'lock'", e);
+    }
+  }
+
+  /** The id of the host that owns this journal. */
+  public String node() {
+    return file.node();
+  }
+
+  /** Whether the journal in that directory, which may be in use, is the same or belongs to the same cluster. */
+  public boolean isOf(Path other) throws IOException {
+    JournalFile theirs = JournalFile.read(other);
+    return file.cluster().isEmpty() ? theirs.node().equals(file.node()) : theirs.cluster().equals(file.cluster());
+  }
+
+  /** The hosts that have this log, by their ids in the cluster; one or none for a host without a cluster. */
+  public List<String> voters() throws IOException {
+    return files().voters();
+  }
+
+  /**
+   * Makes the log that of another cluster, because it lacks entries that its cluster has stored. The other hosts refuse
+   * it from now on; with its vote, they could lose those entries, too.
+   */
+  void leaveCluster() throws IOException {
+    if (!file.cluster().isEmpty()) {
+      file.inCluster(directory, JournalFile.newId(), file.voter());
+    }
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  LogFiles files() {
+    return new LogFiles(directory);
+  }
+
+  /** The facts of all types that the journal may contain, with their form, from {@code schema.json}. */
+  public Map<String, Map<String, Map<String, String>>> schema() throws IOException {
+    return SchemaFile.of(directory);
+  }
+
+  /** The size of all snapshots and logs in bytes. */
+  public long bytes() throws IOException {
+    return files().bytes();
+  }
+
+  /**
+   * Reads everything that a host would restore at its start, in the same order.
+   *
+   * @param types the known types
+   * @param read receives the number of bytes read so far
+   * @return the highest incarnation or fencing token that was given out
+   * @throws BadJournal if a host could not start with this journal, because a type has changed or something is
+   *     unreadable
+   */
+  public long replay(Map<String, FactCodec> types, Consumer<StoredRecord> records, LongConsumer read) {
+    try {
+      SchemaFile.requireReadable(directory, types);
+      long[] numbers = {0};
+      JournalWalk.replay(files(), Long.MAX_VALUE, entry -> numbers[0] = Math.max(numbers[0], entry.numbers()),
+          records, read);
+      return numbers[0];
+    } catch (IOException e) {
+      throw new BadJournal("the journal in " + directory + " cannot be read: " + e, e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

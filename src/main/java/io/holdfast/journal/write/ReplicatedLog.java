@@ -1,0 +1,131 @@
+package io.holdfast.journal.write;
+
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.Journal;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What the core of a cluster needs of its log. Voters keep the same entries, and elect the one that appends. {@link
+ * ClusterJournal} does that with Ratis; the simulation has a log in memory. Thread-safe.
+ */
+@ApiStatus.Internal
+public interface ReplicatedLog extends Journal {
+  /**
+   * How far a voter is.
+   *
+   * @param index the last entry that it is known to have; -1 if only the leader knows
+   */
+  record Voter(String id, boolean owns, long index) {
+  }
+
+  /** A step from the loss of one leader to the first call at the next, and how long it took. */
+  record Phase(String name, long ms) {
+  }
+
+  /** The time from an election of this host until it steps down. It refers to no objects, so it may be kept. */
+  final class Term {
+    private final long number;
+    private final List<Phase> phases;
+    private volatile boolean over;
+
+    /** @param phases of the election, as far as this host has seen them */
+    public Term(long number, List<Phase> phases) {
+      this.number = number;
+      this.phases = phases;
+    }
+
+    /** Ascends from leader to leader. */
+    public long number() {
+      return number;
+    }
+
+    public List<Phase> phases() {
+      return phases;
+    }
+
+    /** True before the first record of the term is refused, and for ever. */
+    public boolean isOver() {
+      return over;
+    }
+
+    /** Only the log calls this. */
+    public void end() {
+      over = true;
+    }
+  }
+
+  /** The name of this host among the voters. It never changes. */
+  String id();
+
+  /** The id of the cluster that the log belongs to; empty for a host that is no voter yet. */
+  String cluster();
+
+  /** The address on which this voter listens for the others. */
+  String host();
+
+  /** The port at which it does; 0 before the start. */
+  int port();
+
+  /** Another voter listens there. @param isBack whether it was away; then the connection is opened at once */
+  void found(String voter, String host, int port, boolean isBack);
+
+  /** Whether this host has a log. */
+  boolean isVoter();
+
+  /** Whether this host votes, or did so once. */
+  boolean hasVoted();
+
+  /** Whether this host has replayed everything that the leader had stored a moment ago. */
+  boolean isCurrent();
+
+  /** Why this host cannot keep a copy of the objects now; empty if it can. */
+  Optional<String> problem();
+
+  /** Why this host cannot read the log, which no waiting mends; empty if it can. */
+  Optional<String> unreadable();
+
+  /** The voters, as far as this host knows; empty if it has no log. */
+  List<Voter> voters();
+
+  /**
+   * Makes this host a voter.
+   *
+   * @param voters the first voters, the same at each of them; none if this host waits until the leader makes it one
+   */
+  Future<Void> begin(String cluster, List<String> voters);
+
+  /** Changes who votes. Fails unless this host leads. Raft allows one change at a time. */
+  Future<Void> setVoters(List<String> voters);
+
+  /** Stops to follow the log, because this host has lost its vote. The files stay: {@link #begin} continues them. */
+  Future<Void> leave();
+
+  /** All voters read this protocol, so this host writes it when it leads. */
+  void raise(int protocol);
+
+  /** The latest term that this host has heard of. */
+  long term();
+
+  /** The term in which this host leads; empty if it does not. */
+  Optional<Term> ownTerm();
+
+  /** Whether a quorum, as far as this voter knows, follows a leader. */
+  boolean hasOwner();
+
+  /**
+   * The first step of a hand-over: this host answers no more reads by its lease. So the other voters may {@link #allow}
+   * another one to take over at once.
+   *
+   * @return the term of this host
+   */
+  long endLease();
+
+  /** The leader of that term has ended its lease, and wants that voter to be the next. */
+  void allow(String voter, long term);
+
+  /** Hands the log over to another voter, after everything that was appended is stored, unless the disk is full. */
+  Future<Void> handOver(String voter);
+}

@@ -1,0 +1,271 @@
+package io.holdfast.journal.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.journal.files.CacheEviction;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.wire.ClusterIdentity;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the journal of a cluster expects of Ratis. None of it is promised, so another version may behave otherwise. */
+@StartsCluster
+class RatisBehaviourTest {
+  private static final long DEADLINE_S = 60;
+  private static final long LOOK_EVERY_MS = 5;
+  private static final ClusterIdentity IDENTITY = new ClusterIdentity(new byte[ClusterIdentity.LEAST_SECRET_BYTES]);
+
+  private final RaftGroupId group = RaftGroupId.randomId();
+  private final ClientId client = ClientId.randomId();
+  private final ScheduledExecutorService watching = Executors.newSingleThreadScheduledExecutor();
+  private final List<Voter> voters = new ArrayList<>();
+  private long calls;
+
+  @TempDir
+  Path directory;
+
+  /** One voter, which can be cut off from the others. */
+  private final class Voter {
+    private final String id = "v" + UUID.randomUUID();
+    private volatile boolean silent;
+    private volatile long applied;
+    private volatile long hides = Long.MAX_VALUE; // the last entry that its disk seems to have
+    private volatile CompletableFuture<Void> deposed = new CompletableFuture<>();
+    private RaftServer server;
+
+    void start(long quietMs) throws IOException {
+      VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
+          .getFlushIndex()));
+      server = VoterSettings.voter(id, directory.resolve(id), new VoterTransport("127.0.0.1", IDENTITY, guard,
+          other -> silent ? null : VoterAddresses.of(other)), any -> new State());
+      server.start();
+      VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
+          .getPort()));
+    }
+
+    private final class State extends BaseStateMachine {
+      @Override
+      public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        applied = transaction.getLogEntry().getIndex();
+        updateLastAppliedTermIndex(transaction.getLogEntry().getTerm(), applied);
+        return CompletableFuture.completedFuture(Message.EMPTY);
+      }
+
+      @Override
+      public void notifyNotLeader(Collection<TransactionContext> pending) {
+        deposed.complete(null);
+      }
+    }
+
+    RaftServer.Division division() {
+      try {
+        return server.getDivision(group);
+      } catch (IOException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    boolean leads() {
+      return division().getInfo().isLeaderReady();
+    }
+
+    long term() {
+      return division().getInfo().getCurrentTerm();
+    }
+  }
+
+  /** @param quietMs how long a voter that has heard from a leader gives no vote */
+  private void start(long quietMs) throws Exception {
+    for (int i = 0; i < 3; i++) {
+      Voter voter = new Voter();
+      voter.start(quietMs);
+      voters.add(voter);
+    }
+    RaftGroup all = RaftGroup.valueOf(group, voters.stream().map(voter -> VoterAddresses.peer(voter.id)).toList());
+    for (Voter voter : voters) {
+      assertThat(voter.server.groupManagement(GroupManagementRequest.newAdd(client, voter.server.getId(), ++calls, all,
+          false)).isSuccess()).isTrue();
+    }
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    watching.shutdownNow();
+    for (Voter voter : voters) {
+      CacheEviction.stop(voter.server);
+      voter.server.close();
+    }
+  }
+
+  private void await(String what, BooleanSupplier condition) throws Exception {
+    CompletableFuture<Void> come = new CompletableFuture<>();
+    var looks = watching.scheduleWithFixedDelay(() -> {
+      if (condition.getAsBoolean()) {
+        come.complete(null);
+      }
+    }, 0, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+    await(what, come);
+    looks.cancel(false);
+  }
+
+  private static <T> T await(String what, CompletableFuture<T> future) throws Exception {
+    try {
+      return future.get(DEADLINE_S, TimeUnit.SECONDS);
+    } catch (java.util.concurrent.TimeoutException e) {
+      throw new AssertionError("still missing after " + DEADLINE_S + " s: " + what, e);
+    }
+  }
+
+  private Voter leader() throws Exception {
+    await("a leader", () -> voters.stream().anyMatch(Voter::leads));
+    return voters.stream().filter(Voter::leads).findFirst().orElseThrow();
+  }
+
+  private List<Voter> others(Voter one) {
+    return voters.stream().filter(voter -> voter != one).toList();
+  }
+
+  private synchronized CompletableFuture<RaftClientReply> write(Voter leader) {
+    try {
+      return ((RaftClientAsynchronousProtocol) leader.division()).submitClientRequestAsync(RaftClientRequest
+          .newBuilder().setClientId(client).setServerId(leader.server.getId()).setGroupId(group).setCallId(++calls)
+          .setType(RaftClientRequest.writeRequestType()).setMessage(Message.valueOf("an entry")).build());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private void writeAgainAndAgain(Voter leader) {
+    write(leader).whenComplete((reply, failure) -> {
+      if (failure == null && reply.isSuccess()) {
+        writeAgainAndAgain(leader);
+      }
+    });
+  }
+
+  @LongTest
+  @Test
+  void aLeaderThatIsCutOffAmidItsWorkStepsDown() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    writeAgainAndAgain(leader);
+    await("some entries", () -> leader.applied > 50);
+    voters.forEach(voter -> voter.silent = true);
+    long cutNs = System.nanoTime();
+    await("the end of the leader's term", leader.deposed);
+    // Ratis waits for 10 s unless it is told otherwise
+    assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - cutNs)).isLessThan(8_000);
+    assertThat(leader.leads()).isFalse();
+    voters.forEach(voter -> voter.silent = false);
+    assertThat(await("an entry of the next leader", write(leader())).isSuccess()).isTrue();
+  }
+
+  @LongTest
+  @Test
+  void aLateVoteRequestDoesNotDeposeALeader() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    long term = leader.term();
+    assertThatThrownBy(() -> requestVoteAmidWork(leader)).hasMessageContaining("there may be an owner");
+    assertThat(await("another entry", write(leader)).isSuccess()).isTrue();
+    assertThat(leader.term()).isEqualTo(term);
+    assertThat(leader.deposed).isNotDone();
+  }
+
+  /** If this fails, Ratis keeps Raft's rule by itself, and {@link VoteGuard} can go. */
+  @LongTest
+  @Test
+  void withoutOurGuardALateVoteRequestDeposesALeader() throws Exception {
+    start(0);
+    Voter leader = leader();
+    assertThat(requestVoteAmidWork(leader)).isTrue();
+    await("the end of the leader's term", leader.deposed);
+  }
+
+  /** One follower asks the other one, as if it had not heard from the leader. @return whether it got the vote */
+  private boolean requestVoteAmidWork(Voter leader) throws Exception {
+    writeAgainAndAgain(leader);
+    await("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
+    RaftServer candidate = others(leader).get(0).server;
+    return candidate.getServerRpc().requestVote(RequestVoteRequestProto.newBuilder()
+        .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(candidate.getId().toByteString())
+            .setReplyId(others(leader).get(1).server.getId().toByteString())
+            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group)))
+        .setCandidateTerm(leader.term() + 1)
+        .setCandidateLastEntry(TermIndex.valueOf(leader.term(), Long.MAX_VALUE).toProto()).setPreVote(false).build())
+        .getServerReply().getSuccess();
+  }
+
+  /** Nothing else must be sent for that: the owner sends one entry at a time. */
+  @LongTest
+  @Test
+  void anEntryThatWasNotOnTheDiskYetIsConfirmedLater() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    long last = await("an entry", write(leader)).getLogIndex();
+    others(leader).get(0).server.close();
+    Voter slow = others(leader).get(1);
+    slow.hides = last;
+    CompletableFuture<RaftClientReply> next = write(leader);
+    await("the entry at the slow voter", () -> slow.division().getRaftLog().getFlushIndex() > last);
+    assertThat(next).isNotDone();
+    slow.hides = Long.MAX_VALUE;
+    assertThat(await("the entry of two voters", next).isSuccess()).isTrue();
+  }
+
+  @LongTest
+  @Test
+  void aVoterThatReturnsAtAnotherPortIsReached() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    Voter traveller = others(leader).get(0);
+    int before = traveller.server.getServerRpc().getInetSocketAddress().getPort();
+    traveller.server.close();
+    assertThat(await("an entry of two voters", write(leader)).isSuccess()).isTrue();
+    traveller.start(VoterSettings.LEAST_ELECTION_MS);
+    assertThat(traveller.server.getServerRpc().getInetSocketAddress().getPort()).isNotEqualTo(before);
+    RaftClientReply reply = await("an entry of three voters", write(leader()));
+    await("the entry at the voter that is back", () -> traveller.applied >= reply.getLogIndex());
+  }
+
+  /** Fails if another version of Ratis keeps that thread elsewhere. */
+  @Test
+  void theThreadThatEvictsSegmentsEndsBeforeItsLog() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter voter = voters.get(0);
+    String name = CacheEviction.of(voter.division().getRaftLog()).toString();
+    assertThat(Thread.getAllStackTraces().keySet()).anyMatch(thread -> thread.getName().equals(name));
+    CacheEviction.stop(voter.server);
+    assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().equals(name));
+  }
+}

@@ -1,0 +1,81 @@
+package io.holdfast.journal.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class DiskRoomTest {
+  private static final long LATER = 1_000_000_000;
+
+  private long left = 1_000;
+  private long now;
+  private final DiskRoom room = new DiskRoom(() -> left, () -> now, 100);
+
+  @Test
+  void whatMakesDataSmallerMayUseHalfOfTheReserveAndAcceptedCallsMore() {
+    assertThat(room.forCalls()).isTrue();
+    left = 99;
+    room.look();
+    assertThat(room.forCalls()).isFalse();
+    assertThat(room.forLess()).isTrue();
+    left = 49;
+    room.look();
+    assertThat(room.forLess()).isFalse();
+    assertThat(room.forEntries()).isTrue();
+    left = 24;
+    room.look();
+    assertThat(room.forEntries()).isFalse();
+  }
+
+  @Test
+  void aRefusalTellsHowMuchIsFreeAndHowMuchIsNeeded() {
+    DiskRoom large = new DiskRoom(() -> 12_900_000, () -> now, 64 << 20);
+    assertThat(large.refusal(false)).contains("12.3 MiB free, 64.0 MiB needed").contains("Drop or clear objects");
+    assertThat(large.refusal(true)).contains("12.3 MiB free, 32.0 MiB needed").contains("Free some space");
+  }
+
+  @Test
+  void refusingChangesAndAcceptingThemAgainAreOneLineEach() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    Logger logger = (Logger) LoggerFactory.getLogger(DiskRoom.class);
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+    try {
+      for (long free : new long[] {99, 40, 99, 3, 100, 500}) {
+        left = free;
+        room.look();
+      }
+    } finally {
+      logger.detachAppender(lines);
+      logger.setLevel(null);
+    }
+    assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).satisfiesExactly(
+        refuses -> assertThat(refuses).contains("refuses changes from now on").contains("free"),
+        accepts -> assertThat(accepts).contains("accepts changes again"));
+  }
+
+  @Test
+  void whatIsWrittenCountsUntilTheDiskIsAskedAgain() {
+    room.taken(901);
+    assertThat(room.forCalls()).isFalse();
+    room.taken(80);
+    assertThat(room.forEntries()).isFalse();
+    room.look();
+    assertThat(room.forCalls()).isTrue();
+  }
+
+  @Test
+  void whatWasSeenAWhileAgoIsNotKnown() {
+    assertThat(room.isKnown()).isTrue();
+    now = LATER;
+    assertThat(room.isKnown()).isFalse();
+    room.look();
+    assertThat(room.isKnown()).isTrue();
+  }
+}
