@@ -12,7 +12,7 @@ import io.holdfast.host.Leadership.Term;
 import io.holdfast.host.cluster.Membership;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
-import io.holdfast.journal.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.Clock;

@@ -6,7 +6,7 @@ import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.host.cluster.Membership;
-import io.holdfast.journal.Protocol;
+import io.holdfast.journal.format.Protocol;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.LinkedHashMap;
