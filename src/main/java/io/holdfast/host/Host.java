@@ -8,7 +8,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.journal.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;

@@ -1,6 +1,5 @@
 package io.holdfast.host.link;
 
-import io.holdfast.kit.history.Outcome.Refused;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

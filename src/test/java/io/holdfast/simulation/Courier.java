@@ -1,0 +1,44 @@
+package io.holdfast.simulation;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SharedType;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+
+/** An actor that brings an id to the {@link Ledger} by messages, perhaps through other couriers. */
+@SharedType("courier")
+public interface Courier {
+  /** @param hops the number of couriers after this one */
+  Future<Boolean> bring(String id, int hops);
+
+  /** Changes nothing unless it has brought an even number of ids so far. */
+  Future<Boolean> bringIfEven(String id);
+
+  /** Counts what it has brought. */
+  final class CourierActor extends Actor<CourierActor.Brought> implements Courier {
+    record Brought(int ids) {
+    }
+
+    @Override
+    protected Brought initial() {
+      return new Brought(0);
+    }
+
+    @Override
+    public Future<Boolean> bring(String id, int hops) {
+      setState(new Brought(state().ids() + 1));
+      if (hops == 0) {
+        send(new ObjectCall(Ledger.NAME, "add", Value.list(Value.of(id))));
+      } else {
+        send(Courier.class, String.valueOf(hops - 1), next -> next.bring(id, hops - 1));
+      }
+      return Future.succeededFuture(true);
+    }
+
+    @Override
+    public Future<Boolean> bringIfEven(String id) {
+      return state().ids() % 2 == 0 ? bring(id, 0) : Future.succeededFuture(false);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.holdfast.simulation;
+
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.StoredRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Compares what clients are told with what the log has committed, at the moment at which either happens. */
+final class Promises {
+  private final World world;
+  private final List<String> ledger = new ArrayList<>();
+  private final Set<String> committed = new HashSet<>();
+  private final Map<String, String> mustNotRun = new HashMap<>(); // ids, and why
+  private final Set<String> mustArrive = new LinkedHashSet<>();
+  private final Set<String> endedSessions = new HashSet<>();
+  private final Map<Long, String> types = new HashMap<>(); // by incarnation
+
+  Promises(World world) {
+    this.world = world;
+  }
+
+  void committed(StoredRecord record) {
+    if (record instanceof JournalRecord.Made made) {
+      types.put(made.incarnation(), made.type());
+    } else if (record instanceof JournalRecord.SessionEnded ended) {
+      endedSessions.add(ended.session());
+    } else if (record instanceof StoredRecord.Turn turn && Ledger.TYPE.name().equals(types.get(turn.incarnation()))) {
+      turn.facts().forEach(fact -> added(((Ledger.LedgerObject.Added) Ledger.TYPE.facts().decode(fact)).id()));
+    }
+  }
+
+  private void added(String id) {
+    world.note("the log has " + id);
+    world.require(committed.add(id), () -> id + " ran twice");
+    world.require(!mustNotRun.containsKey(id), () -> id + " ran, though " + mustNotRun.get(id));
+    ledger.add(id);
+    mustArrive.remove(id);
+  }
+
+  /** The ids that the log has. */
+  List<String> ledger() {
+    return ledger;
+  }
+
+  void acknowledged(String id) {
+    world.require(committed.contains(id), () -> id + " was acknowledged, but the log does not have it");
+  }
+
+  /** An actor has acknowledged a call that sends this id on its way. */
+  void sent(String id) {
+    if (!committed.contains(id)) {
+      mustArrive.add(id);
+    }
+  }
+
+  /** The messages of actors that have not arrived yet. */
+  Set<String> underWay() {
+    return mustArrive;
+  }
+
+  /** The call has had no effect, and never will. @param why as in "it ran, though …" */
+  void neverRuns(String id, String why) {
+    world.require(!committed.contains(id), () -> id + " ran, though " + why);
+    mustNotRun.put(id, why);
+  }
+
+  /** A read has begun when the ledger had that size, and now gives this one. */
+  void read(int atItsBeginning, long size) {
+    world.require(atItsBeginning <= size && size <= ledger.size(), () -> "a read gave " + size + ", but the log had "
+        + atItsBeginning + " before it, and has " + ledger.size() + " after it");
+  }
+
+  boolean hasEnded(String session) {
+    return endedSessions.contains(session);
+  }
+}

@@ -1,0 +1,188 @@
+package io.holdfast.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Host;
+import io.holdfast.simulation.SimulatedNetwork.Wire;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Clients make random calls while random faults happen. Then everything is healed, and everything must be right. */
+public final class RandomRun {
+  private static final int FAULTS = 3;
+  private static final long[] LEASES_MS = {60_000, 60_000, 2_000, 0, 0, SimulatedClient.WITHOUT_SESSION};
+  private static final int LONGEST_THOUGHT_MS = 500;
+  private static final int LONGEST_FAULT_MS = 2_500;
+  /** Outlasts the time after which hosts take each other for dead. */
+  private static final int LONG_FAULT_MS = 13_000;
+  private static final int HEALING_MS = 20_000;
+
+  private enum Fault {
+    KILL, KILL_ALL, STOP, PAUSE, ISOLATE, MUTE, DEAF, CUT_ONE_WIRE, HAND_OVER, SNAPSHOT, NO_DISCOVERY
+  }
+
+  private final SimulatedCluster cluster;
+  private final World world;
+  private final Promises promises;
+  private final List<SimulatedClient> clients = new ArrayList<>();
+  private final List<SimulatedHost> stopping = new ArrayList<>();
+  private boolean isOver;
+  private int calls;
+
+  private RandomRun(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    world = cluster.world;
+    promises = cluster.promises;
+  }
+
+  /**
+   * Returns what has happened.
+   *
+   * @throws AssertionError if a promise was broken
+   */
+  public static List<String> of(long seed) {
+    return SimulatedCluster.run(seed, cluster -> new RandomRun(cluster).run());
+  }
+
+  private void run() {
+    for (long leaseMs : LEASES_MS) {
+      SimulatedClient client = new SimulatedClient(cluster, "client" + clients.size(), leaseMs);
+      clients.add(client);
+      client.connectAnywhere();
+      next(client);
+    }
+    for (int i = 0; i < FAULTS; i++) {
+      world.run(world.random.nextInt(LONGEST_THOUGHT_MS));
+      do {
+        strike(world.any(List.of(Fault.values())));
+        world.run(world.random.nextInt(world.random.nextInt(12) == 0 ? LONG_FAULT_MS : LONGEST_FAULT_MS));
+      } while (world.random.nextInt(4) == 0);
+      heal();
+    }
+    isOver = true;
+    audit();
+  }
+
+  // ---------------------------------------------------------------- clients
+
+  private void next(SimulatedClient client) {
+    world.after(world.random.nextInt(world.random.nextBoolean() ? 10 : LONGEST_THOUGHT_MS), () -> {
+      if (!isOver) {
+        Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client));
+        world.after(1_000 + world.random.nextInt(4_000), () -> { // it loses its patience, as real clients do
+          if (!answer.isComplete() && world.random.nextBoolean()) {
+            client.connectAnywhere();
+          }
+        });
+      }
+    });
+  }
+
+  private Future<?> call(SimulatedClient client, String id) {
+    if (client.isConnected() && promises.hasEnded(client.session())) {
+      promises.neverRuns(id, "its session had ended before");
+    }
+    Value name = Value.of(id);
+    String courier = "courier/" + world.random.nextInt(3);
+    int size = promises.ledger().size();
+    return switch (world.random.nextInt(10)) {
+      case 0, 1 -> change(id, client.call(Ledger.NAME, "add", name), promises::acknowledged);
+      case 2, 3, 4 -> change(id, client.call(Ledger.NAME, "add_if_even", name,
+          Value.of(world.random.nextBoolean() ? 0 : 300)), promises::acknowledged);
+      case 5 -> change(id, client.call(courier, "bring", name, Value.of(world.random.nextInt(3))), promises::sent);
+      case 6 -> change(id, client.call(courier, "bring_if_even", name), promises::sent);
+      case 7 -> client.call("", "create", Value.of("counter"), Value.of("counter-" + calls % 5))
+          .onFailure(e -> requireExpected(id, e));
+      default -> client.call(Ledger.NAME, "size").onSuccess(read -> promises.read(size, ((IntValue) read).value()))
+          .onFailure(e -> requireExpected(id, e));
+    };
+  }
+
+  private Future<?> change(String id, Future<Value> answer, Consumer<String> ran) {
+    return answer.onComplete(done -> {
+      if (done.succeeded() && done.result().truth()) {
+        ran.accept(id);
+      } else if (!(done.cause() instanceof Unknown)) {
+        promises.neverRuns(id, "its client was told " + (done.succeeded() ? done.result() : done.cause()));
+        requireExpected(id, done.cause());
+      }
+    });
+  }
+
+  /** No fault may make an object vanish or break. */
+  private void requireExpected(String id, Throwable failure) {
+    world.require(failure == null || failure instanceof Unknown || failure instanceof Unavailable
+        || failure instanceof Denied || failure instanceof Cancelled
+        || failure instanceof Failed failed && failed.type().equals("Odd"), () -> id + " failed with " + failure);
+  }
+
+  // ---------------------------------------------------------------- faults
+
+  private void strike(Fault fault) {
+    SimulatedHost victim = world.random.nextBoolean() ? cluster.leader() : world.any(cluster.hosts());
+    Wire wire = world.random.nextBoolean() ? Wire.HOLDS : Wire.DROPS;
+    SimulatedNetwork network = cluster.network;
+    world.note("FAULT " + fault + " of " + victim + "; a wire " + wire);
+    IntStream others = IntStream.range(0, SimulatedCluster.MACHINES).filter(other -> other != victim.machine);
+    switch (fault) {
+      case KILL -> kill(victim);
+      case KILL_ALL -> cluster.hosts().forEach(this::kill);
+      case STOP -> stop(victim);
+      case PAUSE -> victim.pause(true);
+      case ISOLATE -> network.isolate(victim.machine, wire);
+      case MUTE -> others.forEach(other -> network.set(victim.machine, other, wire));
+      case DEAF -> others.forEach(other -> network.set(other, victim.machine, wire));
+      case CUT_ONE_WIRE -> network.set(victim.machine, world.any(others.boxed().toList()), wire);
+      case HAND_OVER -> cluster.leader().ready().onSuccess(ready -> cluster.leader().ask(Host::handOver));
+      case SNAPSHOT -> cluster.hosts().get(victim.machine % SimulatedCluster.VOTERS).log.snapshot();
+      case NO_DISCOVERY -> network.blockDiscovery();
+      default -> throw new AssertionError(fault);
+    }
+  }
+
+  private void stop(SimulatedHost host) {
+    if (host.runs() && host.ready().succeeded()) {
+      host.ask(Host::stop).onComplete(done -> world.afterUs(1, () -> kill(host)));
+      stopping.add(host);
+    }
+  }
+
+  private void kill(SimulatedHost host) {
+    host.kill();
+    clients.stream().filter(client -> client.host() == host).forEach(SimulatedClient::connectAnywhere);
+  }
+
+  private void heal() {
+    world.note("HEALED");
+    cluster.network.heal();
+    cluster.hosts().forEach(host -> host.pause(false));
+    world.until("the hosts that stop have ended", HEALING_MS, () -> stopping.stream().allMatch(SimulatedHost::isDead));
+    cluster.hosts().stream().filter(SimulatedHost::isDead).forEach(host -> cluster.start(host.machine));
+  }
+
+  private void audit() {
+    world.until("all hosts are ready", HEALING_MS, () -> cluster.hosts().stream().allMatch(host ->
+        host.ready().succeeded()));
+    world.until("every call is answered", HEALING_MS, () -> clients.stream().noneMatch(SimulatedClient::isWaiting));
+    world.until("every message of an actor has arrived", HEALING_MS, () -> promises.underWay().isEmpty());
+    for (SimulatedHost host : cluster.hosts()) {
+      int before = promises.ledger().size();
+      List<String> all = ((ListValue) world.await("the ledger at " + host, cluster.client(host, 60_000)
+          .call(Ledger.NAME, "all"))).items().stream().map(id -> ((StringValue) id).value()).toList();
+      promises.read(before, all.size());
+      assertThat(all).as("the ledger at " + host).isEqualTo(promises.ledger().subList(0, all.size()));
+    }
+  }
+}

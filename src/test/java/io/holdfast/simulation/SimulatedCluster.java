@@ -1,0 +1,100 @@
+package io.holdfast.simulation;
+
+import io.holdfast.value.DictValue;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Three voters and a host without a vote, with a {@link Ledger}. */
+final class SimulatedCluster {
+  static final int VOTERS = 3;
+  static final int MACHINES = VOTERS + 1;
+  private static final int SHOWN_LINES = 150;
+
+  final World world;
+  final SimulatedNetwork network;
+  final Promises promises;
+  final Consensus consensus;
+  private final SimulatedHost[] hosts = new SimulatedHost[MACHINES];
+  private int starts;
+
+  private SimulatedCluster(long seed) {
+    world = new World(seed);
+    network = new SimulatedNetwork(world, MACHINES);
+    promises = new Promises(world);
+    consensus = new Consensus(world, network, VOTERS, promises::committed);
+  }
+
+  /**
+   * Starts a cluster, and runs the script with it.
+   *
+   * @return what has happened
+   * @throws AssertionError with the seed and the end of what has happened
+   */
+  static List<String> run(long seed, Consumer<SimulatedCluster> script) {
+    SimulatedCluster cluster = new SimulatedCluster(seed);
+    List<String> transcript = cluster.world.transcript();
+    try {
+      SimulationThread.run(cluster.world, () -> {
+        cluster.begin();
+        script.accept(cluster);
+      });
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + String.join("\n",
+          transcript.subList(Math.max(0, transcript.size() - Integer.getInteger("holdfast.simulation.lines",
+              SHOWN_LINES)), transcript.size())), e);
+    }
+    return transcript;
+  }
+
+  private void begin() {
+    IntStream.range(0, MACHINES).forEach(this::start);
+    world.afterEachEvent(this::checkLeaders);
+    hosts().forEach(host -> world.await("the start of " + host, host.ready()));
+    world.await("the ledger", hosts[0].ask(host -> host.create(Ledger.TYPE.name(), Ledger.NAME, DictValue.of())));
+  }
+
+  /** A host runs calls only in a term in which it was elected. So no term has two leaders. */
+  private void checkLeaders() {
+    //LEADERS
+  }
+
+  SimulatedHost start(int machine) {
+    SimulatedHost host = new SimulatedHost(world, machine, "host" + machine + "-" + ++starts,
+        machine < VOTERS ? consensus : null);
+    world.note(host + " starts");
+    hosts[machine] = host;
+    host.start(network);
+    return host;
+  }
+
+  List<SimulatedHost> hosts() {
+    return List.of(hosts);
+  }
+
+  /** It may be paused, or have died a moment ago: a client cannot know. */
+  SimulatedHost anyReadyHost() {
+    List<SimulatedHost> ready = hosts().stream().filter(host -> host.ready().succeeded() && !host.isDead()).toList();
+    return ready.isEmpty() ? null : world.any(ready);
+  }
+
+  /** The latest that was elected; any voter if there is none now. */
+  SimulatedHost leader() {
+    return consensus.leader() == null ? hosts[world.random.nextInt(VOTERS)] : consensus.leader().host;
+  }
+
+  SimulatedHost follower() {
+    return hosts[(leader().machine + 1) % VOTERS];
+  }
+
+  SimulatedHost withoutVote() {
+    return hosts[VOTERS];
+  }
+
+  /** A client that is connected there. */
+  SimulatedClient client(SimulatedHost at, long leaseMs) {
+    SimulatedClient client = new SimulatedClient(this, "client of " + at, leaseMs);
+    world.await("a connection", client.connect(at));
+    return client;
+  }
+}

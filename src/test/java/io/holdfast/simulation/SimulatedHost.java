@@ -1,0 +1,124 @@
+package io.holdfast.simulation;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.Platform;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.VertxBootstrap;
+import io.vertx.core.internal.VertxInternal;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+
+/** One process of a simulated cluster, from its start until it is killed: a real {@link Host} on simulated threads. */
+final class SimulatedHost {
+  private static final VertxOptions OPTIONS = new VertxOptions().setEventLoopPoolSize(1)
+      .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false))
+      .setAddressResolverOptions(new AddressResolverOptions().setHostsValue(Buffer.buffer()).addServer("127.0.0.1"));
+
+  final int machine;
+  final String nodeId;
+  final SimulatedThread core;
+  /** Where the calls of its clients arrive. */
+  final SimulatedThread entrance;
+  final SimulatedLog log; // null if it has no vote
+  private final World world;
+  private final List<SimulatedThread> threads = new ArrayList<>();
+  private final Promise<Host> ready = Promise.promise();
+  private Host host; // null before it starts
+  private boolean isPaused;
+  private boolean isDead;
+
+  /** @param consensus null for a host without a vote */
+  SimulatedHost(World world, int machine, String nodeId, Consensus consensus) {
+    this.world = world;
+    this.machine = machine;
+    this.nodeId = nodeId;
+    core = thread();
+    entrance = thread();
+    log = consensus == null ? null : new SimulatedLog(world, consensus, this);
+  }
+
+  SimulatedThread thread() {
+    SimulatedThread thread = new SimulatedThread(world);
+    threads.add(thread);
+    return thread;
+  }
+
+  void start(SimulatedNetwork network) {
+    Vertx vertx = vertx();
+    HostOptions options = new HostOptions().addType(Ledger.TYPE);
+    if (log != null) {
+      options.setJournal(log);
+    }
+    Platform platform = new Platform(core.scheduler(), new Random(world.random.nextLong()), () -> 0,
+        Optional.of(network.join(this)));
+    entrance.execute(() -> vertx.deployVerticle(Actors.of(Courier.CourierActor.class))
+        .compose(deployed -> Host.start(vertx, options, starting -> host = starting, platform)).onComplete(ready));
+  }
+
+  private Vertx vertx() {
+    SimulatedThread loop = thread();
+    SimulatedThread worker = thread();
+    io.vertx.core.spi.transport.Transport sockets = io.vertx.core.transport.Transport.NIO.implementation();
+    Object withLoop = Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {io.vertx.core.spi.transport.Transport.class},
+        (proxy, method, arguments) -> method.getName().equals("eventLoopGroup") ? loop
+            : method.invoke(sockets, arguments));
+    Vertx vertx = VertxBootstrap.create().options(OPTIONS).serviceProviders(List.of()).verticleFactories(List.of())
+        .transport((io.vertx.core.spi.transport.Transport) withLoop)
+        .executorServiceFactory((factory, least, most) -> worker).init().vertx();
+    ((VertxInternal) vertx).blockedThreadChecker().close(); // its only real thread
+    return vertx.exceptionHandler(e -> world.require(false, () -> this + " has thrown " + e));
+  }
+
+  Host host() {
+    return host;
+  }
+
+  Future<Host> ready() {
+    return ready.future();
+  }
+
+  /** Runs the task as one of its entrances would. */
+  <T> Future<T> ask(Function<Host, Future<T>> task) {
+    return entrance.scheduler().ask(() -> task.apply(host));
+  }
+
+  boolean isDead() {
+    return isDead;
+  }
+
+  boolean runs() {
+    return !isDead && !isPaused;
+  }
+
+  /** As SIGSTOP and SIGCONT. */
+  void pause(boolean now) {
+    if (now != isPaused) {
+      isPaused = now;
+      threads.forEach(now ? SimulatedThread::hold : SimulatedThread::release);
+    }
+  }
+
+  /** As kill -9. */
+  void kill() {
+    isDead = true;
+    threads.forEach(SimulatedThread::kill);
+  }
+
+  @Override
+  public String toString() {
+    return nodeId;
+  }
+}

@@ -1,0 +1,188 @@
+package io.holdfast.simulation;
+
+import io.holdfast.host.Platform;
+import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.link.Transport;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * The network between simulated machines. As with TCP, the messages from one to another keep their order, but those of
+ * different pairs overtake each other. It also stands in for Hazelcast, which notices everything late.
+ */
+final class SimulatedNetwork {
+  private static final int USUAL_DELAY_US = 500;
+  private static final int LOOK_EVERY_MS = 1_000;
+  private static final int LOOKS_UNTIL_LOST = 10;
+
+  /** What happens to the messages from one machine to another. */
+  enum Wire { CARRIES, HOLDS, DROPS }
+
+  private final World world;
+  private final Wire[][] wires;
+  private final long[][] lastArrivalUs;
+  private final List<Runnable> held = new ArrayList<>();
+  private final Map<String, Plug> plugs = new LinkedHashMap<>(); // the oldest first
+  private boolean findsNobody;
+
+  SimulatedNetwork(World world, int machines) {
+    this.world = world;
+    wires = new Wire[machines][machines];
+    lastArrivalUs = new long[machines][machines];
+    heal();
+    look();
+  }
+
+  Platform.Network join(SimulatedHost host) {
+    Plug plug = new Plug(host);
+    plugs.put(host.nodeId, plug);
+    plugs.values().forEach(each -> each.look(0));
+    return new Platform.Network(host.nodeId, plug.members, plug);
+  }
+
+  void set(int from, int to, Wire wire) {
+    wires[from][to] = wire;
+  }
+
+  /** Sets the wires between that machine and all others, in both directions. */
+  void isolate(int machine, Wire wire) {
+    for (int other = 0; other < wires.length; other++) {
+      if (other != machine) {
+        set(machine, other, wire);
+        set(other, machine, wire);
+      }
+    }
+  }
+
+  /** As if Hazelcast's port were blocked. */
+  void blockDiscovery() {
+    findsNobody = true;
+  }
+
+  void heal() {
+    findsNobody = false;
+    Stream.of(wires).forEach(from -> Arrays.fill(from, Wire.CARRIES));
+    List<Runnable> all = List.copyOf(held);
+    held.clear();
+    all.forEach(Runnable::run);
+  }
+
+  /** Whether both run, and hear each other. */
+  boolean connects(SimulatedHost one, SimulatedHost other) {
+    return one.runs() && other.runs() && wires[one.machine][other.machine] == Wire.CARRIES
+        && wires[other.machine][one.machine] == Wire.CARRIES;
+  }
+
+  private void look() {
+    plugs.values().forEach(each -> each.look(1));
+    world.after(LOOK_EVERY_MS, this::look);
+  }
+
+  private final class Plug implements Transport {
+    private final SimulatedHost host;
+    private final Members members = new Members();
+    private final Map<String, Integer> missed = new LinkedHashMap<>(); // looks, of the nodes that it has found
+    private BiConsumer<String, Buffer> receiver; // null while it does not listen
+    private Runnable changed = () -> { };
+    private List<String> found = List.of();
+
+    Plug(SimulatedHost host) {
+      this.host = host;
+    }
+
+    void look(int looks) {
+      if (!host.runs()) {
+        return;
+      }
+      plugs.forEach((node, other) -> {
+        if (other == this || !findsNobody && connects(host, other.host)) {
+          missed.put(node, 0);
+        } else {
+          missed.computeIfPresent(node, (same, before) -> before + looks * (other.host.isDead() ? 5 : 1));
+        }
+      });
+      List<String> before = found;
+      found = plugs.keySet().stream().filter(node -> missed.getOrDefault(node, LOOKS_UNTIL_LOST) < LOOKS_UNTIL_LOST)
+          .toList();
+      if (!found.equals(before)) {
+        changed.run();
+      }
+    }
+
+    @Override
+    public Future<Void> listen(BiConsumer<String, Buffer> next) {
+      receiver = next;
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> send(String node, Buffer message) {
+      Plug to = plugs.get(node);
+      Wire wire = wires[host.machine][to.host.machine];
+      if (wire == Wire.CARRIES && to.host.isDead() && world.random.nextBoolean()) { // else the reset is still to come
+        return Future.future(sent -> host.core.execute(() -> sent.fail(new Refused("connection refused"))));
+      } else if (wire == Wire.CARRIES) {
+        carry(to, message);
+      } else if (wire == Wire.HOLDS) {
+        held.add(() -> carry(to, message));
+      }
+      return Future.succeededFuture();
+    }
+
+    private void carry(Plug to, Buffer message) {
+      long[] arrivals = lastArrivalUs[host.machine];
+      arrivals[to.host.machine] = Math.max(arrivals[to.host.machine], world.nowUs() + world.delayUs(USUAL_DELAY_US));
+      world.afterUs(arrivals[to.host.machine] - world.nowUs(), () -> to.host.core.execute(() -> {
+        if (to.receiver != null) {
+          to.receiver.accept(host.nodeId, message);
+        }
+      }));
+    }
+
+    @Override
+    public Future<Void> close() {
+      receiver = null;
+      return Future.succeededFuture();
+    }
+
+    private final class Members implements Membership {
+      @Override
+      public List<String> nodes() {
+        return found;
+      }
+
+      @Override
+      public String address(String node) {
+        return found.contains(node) ? "machine-" + plugs.get(node).host.machine + ":7880" : "";
+      }
+
+      @Override
+      public boolean isWithoutLog(String node) {
+        return false;
+      }
+
+      @Override
+      public boolean areAllPlain() {
+        return false;
+      }
+
+      @Override
+      public Future<Void> listen(Runnable listener) {
+        changed = listener;
+        return Future.succeededFuture();
+      }
+
+      @Override
+      public Future<Void> close() {
+        return listen(() -> { });
+      }
+    }
+  }
+}

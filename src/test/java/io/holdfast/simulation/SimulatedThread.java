@@ -1,0 +1,206 @@
+package io.holdfast.simulation;
+
+import io.holdfast.host.link.Scheduler;
+import io.netty.channel.AbstractEventLoop;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.concurrent.DefaultPromise;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A thread of a simulated process: its tasks run in their order, each as an event of its own. It serves as the event
+ * loop of a real Vert.x instance, too.
+ */
+final class SimulatedThread extends AbstractEventLoop {
+  private static final int USUAL_WAKE_US = 200;
+
+  private final World world;
+  private final int number;
+  private final Deque<Runnable> tasks = new ArrayDeque<>();
+  private boolean isWoken;
+  private int holds;
+  private boolean isDead;
+
+  SimulatedThread(World world) {
+    this.world = world;
+    number = world.random.nextInt();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    if (!isDead) {
+      tasks.add(task);
+      wake();
+    }
+  }
+
+  private void wake() {
+    if (!isWoken && !tasks.isEmpty()) {
+      isWoken = true;
+      world.afterUs(world.delayUs(USUAL_WAKE_US), this::runOne);
+    }
+  }
+
+  private void runOne() {
+    isWoken = false;
+    if (holds == 0 && !isDead) {
+      world.running = this;
+      tasks.poll().run();
+      world.running = null;
+      wake();
+    }
+  }
+
+  /** It runs nothing until {@link #release}. */
+  void hold() {
+    holds++;
+  }
+
+  void release() {
+    holds--;
+    wake();
+  }
+
+  void kill() {
+    isDead = true;
+    tasks.clear();
+  }
+
+  @Override
+  public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+    Planned planned = new Planned();
+    world.afterUs(unit.toMicros(delay), () -> {
+      if (!planned.isCancelled()) {
+        execute(() -> {
+          if (planned.trySuccess(null)) {
+            task.run();
+          }
+        });
+      }
+    });
+    return planned;
+  }
+
+  private final class Planned extends DefaultPromise<Void> implements ScheduledFuture<Void> {
+    Planned() {
+      super(SimulatedThread.this);
+    }
+
+    @Override
+    public long getDelay(TimeUnit unit) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int compareTo(Delayed other) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  /** This thread as the clock of a host. */
+  Scheduler scheduler() {
+    return new Scheduler() {
+      @Override
+      public long nowMs() {
+        return world.nowMs();
+      }
+
+      @Override
+      public long wallMs() {
+        return world.wallMs();
+      }
+
+      @Override
+      public Timer after(long delayMs, Runnable action) {
+        ScheduledFuture<?> planned = schedule(action, Math.max(1, delayMs), TimeUnit.MILLISECONDS);
+        return () -> planned.cancel(false);
+      }
+
+      @Override
+      public void run(Runnable task) {
+        execute(task);
+      }
+
+      @Override
+      public boolean isCurrent() {
+        return inEventLoop();
+      }
+    };
+  }
+
+  @Override
+  public boolean inEventLoop(Thread thread) {
+    return world.running == this;
+  }
+
+  /** The address of an object differs from run to run, and with it the order of maps. */
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
+
+  // ---------------------------------------------------------------- it has no sockets, and ends only with its process
+
+  @Override
+  public ChannelFuture register(Channel channel) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ChannelFuture register(ChannelPromise promise) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Deprecated
+  @Override
+  public ChannelFuture register(Channel channel, ChannelPromise promise) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Future<?> terminationFuture() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Deprecated
+  @Override
+  public void shutdown() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean awaitTermination(long timeout, TimeUnit unit) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isShuttingDown() {
+    return isDead;
+  }
+
+  @Override
+  public boolean isShutdown() {
+    return isDead;
+  }
+
+  @Override
+  public boolean isTerminated() {
+    return isDead;
+  }
+}

@@ -1,0 +1,50 @@
+package io.holdfast.simulation;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * The real thread of one run. It is a new one each time, because what Vert.x and Holdfast keep for a thread would
+ * carry over from run to run. What hosts log on it goes into the transcript, and an error is a finding.
+ */
+final class SimulationThread extends FastThreadLocalThread {
+  static {
+    ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new TurboFilter() {
+      @Override
+      public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] parts, Throwable e) {
+        if (!(currentThread() instanceof SimulationThread own)) {
+          return FilterReply.NEUTRAL;
+        } else if (format != null && level.isGreaterOrEqual(Level.INFO)) {
+          String line = MessageFormatter.basicArrayFormat(format, parts) + (e == null ? "" : " " + e);
+          own.world.note("  log: " + line);
+          own.world.require(level != Level.ERROR, () -> "a host has logged an error: " + line);
+        }
+        return FilterReply.DENY;
+      }
+    });
+  }
+
+  private final World world;
+
+  private SimulationThread(World world, Runnable task) {
+    super(task, "simulation");
+    this.world = world;
+  }
+
+  static void run(World world, Runnable task) {
+    try {
+      CompletableFuture.runAsync(task, run -> new SimulationThread(world, run).start()).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof AssertionError finding ? finding : new AssertionError(e.getCause());
+    }
+  }
+}
