@@ -5,64 +5,121 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.write.ReplicatedLog.Voter;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Shows a cluster to people and changes it for them. Only the owner of the objects can make a change. It refuses one
  * after which no majority would be left, because nobody could undo that. Thread-safe.
  */
 final class ClusterControl {
+  /** In place of what the status says about votes. */
+  private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
+      + "host, and is lost with it.";
+  /** Is answered when a host runs the objects. The one that has the votes still reads the log and meets the others. */
+  private static final String SERVES = "owner.decides";
   private static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
 
-  private final ClusterDirectory directory;
-  private final ClusterNodes nodes;
-  private final NodeLink link;
+  private final Leadership leadership;
+  private final Peers peers;
+  private final Voters voters;
+  private final Succession succession;
+  private final Forwarder forwarder;
+  private final Scheduler clock;
 
-  ClusterControl(ClusterDirectory directory, ClusterNodes nodes, NodeLink link) {
-    this.directory = directory;
-    this.nodes = nodes;
-    this.link = link;
+  ClusterControl(Leadership leadership, Peers peers, Voters voters, Succession succession, Forwarder forwarder,
+      NodeLink link, Scheduler clock) {
+    this.leadership = leadership;
+    this.peers = peers;
+    this.voters = voters;
+    this.succession = succession;
+    this.forwarder = forwarder;
+    this.clock = clock;
+    link.answer(SERVES, (from, said) -> leadership.serving() != null ? Future.succeededFuture(Value.none())
+        : Future.failedFuture(NodeLink.ELSEWHERE));
   }
 
   /** Whether this node has the log, and so knows all voters. */
   boolean hasLog() {
-    return nodes.hasLog();
+    return voters.hasLog();
   }
 
-  /** The node that owns the objects; empty if this node cannot reach it. */
+  /** The leader's node; empty if this node cannot reach it. */
   Optional<String> owner() {
-    return directory.reachableOwner();
+    if (!succession.hasKnownLeader()) { // the leader has not heard of this node yet, but this one may know it
+      return peers.claimants().stream().findFirst();
+    }
+    return voters.missesLeader() ? Optional.empty() : Optional.ofNullable(leadership.leader());
   }
 
   /** Where this node is in the cluster, as host:port. */
   String address() {
-    return nodes.address();
+    return peers.self().address();
   }
 
   // ---------------------------------------------------------------- status
 
   /** How many nodes there are, and how many of them vote. */
   Map<String, Object> size() {
-    return nodes.size();
+    long voting = hasLog() ? voters.all().size() : peers.those(Peer::hasLog).size();
+    return Map.of("members", peers.all().size() + 1, "voters", voting);
   }
 
   ClusterStatus status() {
-    List<ClusterHost> hosts = nodes.hosts(owner());
-    Map<String, String> problems = nodes.problems();
+    List<ClusterHost> hosts = hosts();
+    Map<String, String> problems = new TreeMap<>();
+    Stream.concat(peers.all().values().stream(), Stream.of(peers.self())).filter(peer -> !peer.problem().isEmpty())
+        .forEach(peer -> problems.put(peer.voter(), peer.problem()));
     boolean available = owner().isPresent();
     List<ClusterHost> well = hosts.stream().filter(host -> !problems.containsKey(host.id())).toList();
     int spare = available ? Math.max(0, present(well) - majority(voters(hosts))) : 0;
     return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
   }
 
+  /** All hosts, and the voters that are away. */
+  private List<ClusterHost> hosts() {
+    Optional<String> owner = owner();
+    List<Voter> all = voters.all();
+    long last = all.stream().filter(Voter::owns).mapToLong(Voter::index).findFirst().orElse(-1);
+    Map<String, Peer> present = new HashMap<>(peers.all());
+    present.put(leadership.nodeId(), peers.self());
+    List<ClusterHost> hosts = new ArrayList<>();
+    present.forEach((node, said) -> {
+      if (said.objects()) {
+        Optional<Voter> voter = all.stream().filter(each -> each.id().equals(said.voter())).findFirst();
+        hosts.add(new ClusterHost(said.canVote() ? said.voter() : node, node, said.address(), true,
+            hasLog() ? voter.isPresent() : said.hasLog(), owner.equals(Optional.of(node)),
+            voter.flatMap(each -> behind(each, last)), said.version()));
+      }
+    });
+    for (Voter voter : all) {
+      if (hosts.stream().noneMatch(host -> host.id().equals(voter.id()))) {
+        Optional<Peer> gone = peers.away(voter.id());
+        hosts.add(new ClusterHost(voter.id(), "", gone.map(Peer::address).orElse(""), false, true, false,
+            behind(voter, last), gone.map(Peer::version).orElse("")));
+      }
+    }
+    hosts.sort(Comparator.comparing(ClusterHost::address).thenComparing(ClusterHost::id));
+    return hosts;
+  }
+
+  private static Optional<Long> behind(Voter voter, long last) {
+    return last < 0 || voter.index() < 0 ? Optional.empty() : Optional.of(Math.max(0, last - voter.index()));
+  }
+
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   Optional<String> problem() {
-    return nodes.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + HELP);
+    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + HELP);
   }
 
   private static int voters(List<ClusterHost> hosts) {
@@ -83,7 +140,7 @@ final class ClusterControl {
     int present = present(hosts);
     String there = present + " of " + voters + " hosts that vote " + (present == 1 ? "is" : "are") + " there";
     if (voters == 0) {
-      return available ? FormerHosts.SUMMARY : "The cluster has not begun: it waits for more hosts.";
+      return available ? WITHOUT_LOG : "The cluster has not begun: it waits for more hosts.";
     } else if (present < majority(voters)) {
       return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
           + "one is back: start it, or check the network.";
@@ -110,35 +167,22 @@ final class ClusterControl {
 
   // ---------------------------------------------------------------- changes
 
-  /** Runs the change on the link's context, where the nodes can be changed. */
-  private <T> Future<T> change(Supplier<Future<T>> change) {
-    Promise<T> done = Promise.promise();
-    link.run(() -> {
-      try {
-        change.get().onComplete(done);
-      } catch (RuntimeException refused) {
-        done.fail(refused);
-      }
-    });
-    return done.future();
-  }
-
   Future<String> add(String name) {
-    return change(() -> {
-      ClusterHost host = find(nodes.hosts(owner()), name);
+    return clock.ask(() -> {
+      ClusterHost host = find(hosts(), name);
       if (!host.present()) {
         throw new BadArguments(shown(host) + " is not in the cluster now; start it first");
       }
-      return nodes.add(host.node()).map(host.id());
+      return voters.add(host.node()).map(host.id());
     });
   }
 
   Future<String> remove(String name) {
-    return change(() -> {
-      List<ClusterHost> hosts = nodes.hosts(owner());
+    return clock.ask(() -> {
+      List<ClusterHost> hosts = hosts();
       ClusterHost host = find(hosts, name);
       requireRemovable(hosts, host);
-      return nodes.remove(host.id()).map(host.id());
+      return voters.remove(host.id()).map(host.id());
     });
   }
 
@@ -162,9 +206,9 @@ final class ClusterControl {
   }
 
   Future<String> move(Optional<String> name) {
-    return change(() -> {
-      List<ClusterHost> hosts = nodes.hosts(owner());
-      ClusterHost next = name.isPresent() ? find(hosts, name.get()) : nodes.nextOwner()
+    return clock.ask(() -> {
+      List<ClusterHost> hosts = hosts();
+      ClusterHost next = name.isPresent() ? find(hosts, name.get()) : voters.successor()
           .map(voter -> find(hosts, voter)).orElseThrow(() -> new BadArguments("there is no other host that votes; "
               + "start one, or add it with 'holdfast cluster add'"));
       if (next.owner()) {
@@ -175,8 +219,8 @@ final class ClusterControl {
       } else if (!next.present()) {
         throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
       }
-      return directory.handOver(next.id()).recover(e -> Future.failedFuture(new Unavailable(
-          "the objects stay where they are: " + e.getMessage()))).compose(voted -> directory.awaitOwner())
+      return succession.handOver(next.id()).recover(e -> Future.failedFuture(new Unavailable(
+          "the objects stay where they are: " + e.getMessage()))).compose(voted -> forwarder.ask(SERVES))
           .map(next.id());
     });
   }

@@ -1,42 +1,76 @@
 package io.holdfast.host;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Knows where the objects are that this node does not have, and sends calls there. One host of a cluster, the owner,
- * has all stored objects and decides about names. A host without a cluster is its own owner; see {@link LoneDirectory}.
- * Thread-safe; futures complete on any thread.
+ * Knows where the objects are that this node does not have, and sends calls there. One host of a cluster, the leader,
+ * has all durable objects and decides about names. The defaults are those of a host without a cluster, which is its own
+ * leader. Thread-safe; futures complete on any thread.
  */
 interface Directory {
-
   /** The id of this node. */
   String nodeId();
 
-  /** Whether this node is the owner. */
-  boolean decides();
+  /** Runs a call of an object that is not at this node. */
+  void call(Call call);
+
+  // ---------------------------------------------------------------- the leader
+
+  /** Whether this node leads, and runs calls. */
+  default boolean decides() {
+    return true;
+  }
+
+  /** The log has elected this node, and its objects are restored. @param restoredMs how long that took */
+  default void elected(long restoredMs) {
+    // nobody else needs to know
+  }
+
+  /** The term of this node has ended. */
+  default void deposed() {
+    // it never does
+  }
+
+  /** Whether a call of a durable object may run here. If the term ends first, the call goes on at the next leader. */
+  default boolean takes(Call call) {
+    return true;
+  }
+
+  /** Makes the attempt, and again if it fails because the term of this node has ended. Twice must do no harm. */
+  default <T> Future<T> inAnyTerm(Supplier<Future<T>> attempt) {
+    return attempt.get();
+  }
+
+  /** Has the leader run one of the host's own operations, and the next one if it is lost. Twice must do no harm. */
+  default Future<Value> askLeader(CallData call) {
+    throw new IllegalStateException("a host without a cluster runs " + call.operation() + " itself");
+  }
+
+  /** Runs the task when this node begins to lead, and when another node was lost with objects in memory. */
+  default void whenOwning(Runnable task) {
+    task.run();
+  }
+
+  /** Hands the objects over, if this node leads and there is another voter. */
+  default Future<Void> handOver() {
+    return Future.succeededFuture();
+  }
+
+  // ---------------------------------------------------------------- names
 
   /** For a name that no object of this node has: whether it is sure that none elsewhere has it, or was lost with it. */
   default boolean isUnused(String name) {
-    return decides();
+    return true;
   }
-
-  /** Tells later whether this node, which is the owner now, has been deposed since. It may be the owner again then. */
-  default BooleanSupplier deposal() {
-    return () -> false;
-  }
-
-  /**
-   * Whether a call of a stored object that is at this node may run here.
-   *
-   * @return false if another node is about to own the object
-   */
-  boolean takes(Call call);
 
   /**
    * Claims the name for an object in the memory of this node, unless the name is taken.
@@ -44,34 +78,36 @@ interface Directory {
    * @param reserve runs on any thread when this node gets the name; it must register the name here at once
    * @return the id of the node that has the name
    */
-  Future<String> claim(String name, Runnable reserve);
+  default Future<String> claim(String name, Runnable reserve) {
+    reserve.run();
+    return Future.succeededFuture(nodeId());
+  }
 
   /** Releases a name that this node has claimed, because its object was removed or never created. */
-  Future<Void> release(String name);
+  default Future<Void> release(String name) {
+    return Future.succeededFuture();
+  }
 
   /** The other node that has the object, if this node knows: an anonymous object, or one in the memory of a node. */
-  Optional<String> placeOf(String name);
+  default Optional<String> placeOf(String name) {
+    return Optional.empty();
+  }
 
-  /** Runs a call of an object that is not at this node. */
-  void call(Call call);
+  /** Whether each host makes named objects itself, as in a cluster without a log, instead of the leader. */
+  default boolean spreadsObjects() {
+    return false;
+  }
 
-  /**
-   * Has the owner run one of the host's own operations. If the owner changes, the next one runs it. So it must be
-   * harmless to run it twice.
-   */
-  void callOwner(Call call);
+  // ---------------------------------------------------------------- other nodes
 
   /** Has that node run one of the host's own operations. */
-  void forward(String node, Call call);
+  default void forward(String node, Call call) {
+    call.fail(new Unavailable(call + " did not run: this host is in no cluster, so it cannot reach node " + node));
+  }
 
   /** Answers questions of other nodes on that topic. To be set before this node is connected. */
   default void answer(String topic, NodeLink.Topic answer) {
     // there are no other nodes
-  }
-
-  /** Whether each host makes named objects itself, instead of the owner; see {@link FormerHosts}. */
-  default boolean spreadsObjects() {
-    return false;
   }
 
   /** All other nodes, also those that only call objects. */
@@ -80,25 +116,22 @@ interface Directory {
   }
 
   /** The other nodes that have objects. */
-  List<String> otherHosts();
-
-  /** The names of this node's anonymous objects that objects and clients of other nodes refer to, by node. */
-  Future<Map<String, Set<String>>> neededElsewhere();
-
-  /** Shows the cluster and changes it; empty for a host without a cluster. */
-  default Optional<ClusterControl> control() {
-    return Optional.empty();
+  default List<String> otherHosts() {
+    return List.of();
   }
 
-  /** Runs the task when this node begins to own the objects, and when another node was lost with objects in memory. */
-  void whenOwning(Runnable task);
+  /** The names of this node's anonymous objects that objects and clients of other nodes refer to, by node. */
+  default Future<Map<String, Set<String>>> neededElsewhere() {
+    return Future.succeededFuture(Map.of());
+  }
 
-  /** Completes when this node can reach the owner. */
-  Future<Void> ready();
-
-  /** Hands the objects over, if this node is the owner and there is another voter. */
-  Future<Void> handOver();
+  /** Completes when this node can reach the leader. */
+  default Future<Void> ready() {
+    return Future.succeededFuture();
+  }
 
   /** Leaves the cluster. Calls to other nodes fail. */
-  Future<Void> close();
+  default Future<Void> close() {
+    return Future.succeededFuture();
+  }
 }

@@ -10,6 +10,7 @@ import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
@@ -103,6 +104,7 @@ public final class Host implements Shareable {
   private final Runnable stopWatchingClasses;
   private final SessionTable sessions;
   private final Metrics metrics;
+  private final HostOverview overview;
   private final Router router;
   private final Scheduler clock;
   private final HeapGuard heap;
@@ -112,7 +114,7 @@ public final class Host implements Shareable {
   private final List<Clock.Timer> chores;
   private final long anonymousIdleMs;
   private final Journal journal;
-  private final KeptState kept;
+  private final Partition partition;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
   private final List<Relief> reliefs = new CopyOnWriteArrayList<>();
@@ -149,14 +151,17 @@ public final class Host implements Shareable {
     actors = new HostedActors(vertx, shared, objects, directory);
     stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
-    kept = new KeptState(types, shared, sessions, objects, standIns, actors);
+    partition = new Partition(types, shared, sessions, objects, standIns, actors, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
-    HostOverview overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
+    overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
     router = new Router(objects, actors, directory, service, sessions);
-    actors.connect(router, service);
+    actors.connect(router, router::read);
+    if (directory instanceof ClusterDirectory cluster) {
+      cluster.connect(new ClusterDirectory.Parts(router, partition, objects, actors, sessions, this::needed));
+    }
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
@@ -182,7 +187,7 @@ public final class Host implements Shareable {
   /** A durable object of a cluster does not count: it may move to another host while a message is on its way. */
   private boolean listensHere(String name) {
     ObjectVerticle object = objects.running(name);
-    return object != null && !(object.lasts() && directory.control().isPresent());
+    return object != null && !(object.lasts() && overview.cluster().isPresent());
   }
 
   VerticleObjects ofVerticles() {
@@ -317,13 +322,11 @@ public final class Host implements Shareable {
     }
     Future<Void> started;
     if (directory instanceof ClusterDirectory cluster) {
-      kept.tell(cluster);
       objects.serve(); // objects in memory; the owner has the others
       router.open();
-      started = (journal instanceof ReplicatedLog ? journal.start(kept) : Future.<Void>succeededFuture())
-          .compose(running -> cluster.connect(router, objects, actors, sessions, this::needed));
+      started = cluster.open();
     } else {
-      started = journal.start(kept).onSuccess(read -> router.open());
+      started = journal.start(partition).onSuccess(read -> router.open());
     }
     return started.compose(connected -> address.open()).compose(open -> directory.ready()).map(this)
         .recover(failed -> stop().transform(stopped -> Future.failedFuture(failed)));
@@ -338,6 +341,12 @@ public final class Host implements Shareable {
   @ApiStatus.Internal
   public Router router() {
     return router;
+  }
+
+  /** What this node is in its cluster; empty without one. */
+  @ApiStatus.Internal
+  public Optional<Role> role() {
+    return directory instanceof ClusterDirectory cluster ? Optional.of(cluster.role()) : Optional.empty();
   }
 
   /** The sessions opened at this node. */
@@ -389,12 +398,12 @@ public final class Host implements Shareable {
 
   /** The number of members of the cluster that run Holdfast, and of those that vote; none without a cluster. */
   public Map<String, Object> clusterSize() {
-    return directory.control().map(ClusterControl::size).orElse(Map.of());
+    return overview.cluster().map(ClusterControl::size).orElse(Map.of());
   }
 
   /** The cluster as this host sees it, also before {@link #start} completes; empty without a cluster. */
   public Optional<HostOperations.ClusterStatus> clusterStatus() {
-    return directory.control().map(ClusterControl::status);
+    return overview.cluster().map(ClusterControl::status);
   }
 
   /**
@@ -405,7 +414,7 @@ public final class Host implements Shareable {
     if (router.isClosed()) {
       return Optional.of("the host is stopping");
     }
-    Optional<String> ofCluster = directory.control().map(ClusterControl::status)
+    Optional<String> ofCluster = overview.cluster().map(ClusterControl::status)
         .filter(status -> !status.available()).map(HostOperations.ClusterStatus::summary);
     if (ofCluster.isPresent()) {
       return ofCluster;
@@ -414,7 +423,7 @@ public final class Host implements Shareable {
     if (ofJournal.isPresent()) {
       return ofJournal;
     }
-    Optional<String> ofCopy = directory.control().flatMap(ClusterControl::problem);
+    Optional<String> ofCopy = overview.cluster().flatMap(ClusterControl::problem);
     if (ofCopy.isPresent()) {
       return ofCopy;
     }
@@ -448,7 +457,7 @@ public final class Host implements Shareable {
    * change during a call. Callers then number their calls, so that none runs twice.
    */
   public boolean repeatsCalls() {
-    return directory.control().isPresent();
+    return overview.cluster().isPresent();
   }
 
   /**
@@ -514,14 +523,14 @@ public final class Host implements Shareable {
    */
   public Host register(ObjectType type) {
     if (types.add(type)) {
-      kept.typeHasCome(type);
+      partition.typeHasCome(type);
     }
     return this;
   }
 
   /** Finds a named object or makes it, as {@link HostOperations#create} does. */
   public Future<HostOperations.Created> create(String type, String name, DictValue options) {
-    return service.declare(type, name, options, null);
+    return service.create(type, Optional.of(name), options, null);
   }
 
   /**
@@ -540,7 +549,7 @@ public final class Host implements Shareable {
 
   /** As {@link #create}. If the object is made here, it runs on that event loop, where most of its callers are. */
   public Future<HostOperations.Created> createOn(EventLoop loop, String type, String name, DictValue options) {
-    return service.declare(type, name, options, loop);
+    return service.create(type, Optional.of(name), options, loop);
   }
 
   /**
@@ -550,7 +559,7 @@ public final class Host implements Shareable {
    */
   public Future<HostOperations.Created> createOn(EventLoop loop, String type, DictValue options) {
     return service.create(type, Optional.empty(), options, loop)
-        .recover(e -> Future.failedFuture(Router.asHoldfast(e)));
+        .recover(e -> Future.failedFuture(Call.errorOf(e)));
   }
 
   /**

@@ -97,7 +97,7 @@ final class HostOverview {
     this.refusal = refusal;
     directory.answer(VIEW, (from, arguments) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
     directory.answer(CLASSES, (from, arguments) -> Future.succeededFuture(Value.from(actors.problems())));
-    directory.answer(END, (from, arguments) -> endHere(text(arguments.get(0)), text(arguments.get(1)))
+    directory.answer(END, (from, arguments) -> endHere(arguments.text(0), arguments.text(1))
         .map(Value.none()));
   }
 
@@ -143,7 +143,7 @@ final class HostOverview {
         .forEach(object -> found.put(object.name(), object.shown(sessions)));
     Runtime jvm = Runtime.getRuntime();
     String node = directory.nodeId();
-    Overview.Node itself = new Overview.Node(node, directory.control().map(ClusterControl::address).orElse(""),
+    Overview.Node itself = new Overview.Node(node, cluster().map(ClusterControl::address).orElse(""),
         directory.decides(), lagMs, (jvm.totalMemory() - jvm.freeMemory()) / (double) jvm.maxMemory(), refused == null,
         refused == null ? "" : refused);
     long nowMs = clock.nowMs();
@@ -164,6 +164,11 @@ final class HostOverview {
       return null;
     }, false).onFailure(done::tryFail); // Vert.x is closing
     return done.future();
+  }
+
+  /** Empty for a host without a cluster. */
+  Optional<ClusterControl> cluster() {
+    return directory instanceof ClusterDirectory cluster ? Optional.of(cluster.control()) : Optional.empty();
   }
 
   /** Remembers how this host is used. Call it every {@link History#SAMPLE_EVERY_MS}. */

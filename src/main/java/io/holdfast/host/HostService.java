@@ -38,7 +38,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -137,14 +136,14 @@ final class HostService implements HostOperations {
       future = (Future<?>) operation.run(operations instanceof HostService service
           ? service.of(call) : operations, call.arguments());
     } catch (Throwable e) {
-      call.fail(Router.asHoldfast(e));
+      call.fail(Call.errorOf(e));
       return;
     }
     future.onSuccess(result -> call.succeed(operation.resultValue(result))).onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
         remote.notHere(null); // the caller asks the next owner
       } else {
-        call.fail(Router.asHoldfast(e));
+        call.fail(Call.errorOf(e));
       }
     });
   }
@@ -158,27 +157,7 @@ final class HostService implements HostOperations {
 
   /** As above. @param loop where the object runs if it is made here; null for the next event loop */
   Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
-    return atAnyOwner(() -> createNow(type, name, options, loop), false);
-  }
-
-  /** As above, for the host's own program: that needs the object, whichever attempt has made it. */
-  Future<Created> declare(String type, String name, DictValue options, EventLoop loop) {
-    return atAnyOwner(() -> createNow(type, Optional.of(name), options, loop), true);
-  }
-
-  /**
-   * Tries again at the next owner if this host is deposed meanwhile.
-   *
-   * @param mayRunTwice whether also an attempt is repeated that may have run
-   */
-  private Future<Created> atAnyOwner(Supplier<Future<Created>> attempt, boolean mayRunTwice) {
-    BooleanSupplier isDeposed = directory.deposal();
-    return attempt.get().recover(first -> {
-      boolean mayHaveRun = first instanceof Unknown;
-      return !isDeposed.getAsBoolean() || !(mayHaveRun ? mayRunTwice : first instanceof Unavailable)
-          ? Future.failedFuture(first)
-          : atAnyOwner(attempt, mayRunTwice).recover(next -> Future.failedFuture(mayHaveRun ? first : next));
-    });
+    return directory.inAnyTerm(() -> createNow(type, name, options, loop));
   }
 
   private Future<Created> createNow(String type, Optional<String> name, DictValue options, EventLoop loop) {
@@ -202,7 +181,7 @@ final class HostService implements HostOperations {
       CreateOptions wanted = CreateOptions.of(type, options);
       DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
       boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
-          || known.isReplicated() && isOwners && wanted.durable().isEmpty() && directory.control().isPresent();
+          || known.isReplicated() && isOwners && wanted.durable().isEmpty() && overview.cluster().isPresent();
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
           () -> known.create(complete), loop);
@@ -223,7 +202,7 @@ final class HostService implements HostOperations {
     LocalObject local = objects.entry(name);
     return local != null ? existing(local, name, type, wanted)
         : claim(name, maker, at -> at.equals(directory.nodeId()) // another call of this node made it meanwhile
-            ? Future.failedFuture(LocalObjects.gone(name))
+            ? Future.failedFuture(Missing.gone(name))
             : ask(at, "create", type, Optional.of(name), wanted.given()));
   }
 
@@ -249,7 +228,7 @@ final class HostService implements HostOperations {
     DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
     return wanted.durable().orElse(false) ? Future.failedFuture(refusal)
         : claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
-            null), at -> Future.failedFuture(LocalObjects.gone(name)));
+            null), at -> Future.failedFuture(Missing.gone(name)));
   }
 
   /** Makes a named object of an instance that the caller has; the name must be free. */
@@ -308,7 +287,7 @@ final class HostService implements HostOperations {
       Supplier<LocalObjects.Registered> maker = () ->
           standIns.standIn(name.orElseGet(standIns::anonymous), object, wanted.ttlMs());
       Future<Created> created = name.isEmpty() ? made(maker.get().entry()) : claim(name.get(), maker, owner ->
-          Future.failedFuture(LocalObjects.gone(name.get()))); // somebody else was faster: looks for it again
+          Future.failedFuture(Missing.gone(name.get()))); // somebody else was faster: looks for it again
       return created.onFailure(e -> {
         if (!(e instanceof Unknown)) { // else the next owner may have its stand-in
           object.forget();
@@ -328,7 +307,7 @@ final class HostService implements HostOperations {
   /** The object that is under the name; fails with {@code ObjectGone} when its time is over. */
   private static Future<ObjectRuntime> there(LocalObject entry, String name) {
     return entry.made().compose(verticle -> verticle.isThere().compose(there -> there
-        ? Future.succeededFuture(verticle.runtime()) : Future.failedFuture(LocalObjects.gone(name))));
+        ? Future.succeededFuture(verticle.runtime()) : Future.failedFuture(Missing.gone(name))));
   }
 
   /** The object that is under the name, if it is what the caller wants. */
@@ -359,7 +338,7 @@ final class HostService implements HostOperations {
 
   @Override
   public Future<Created> find(String name) {
-    return atAnyOwner(() -> findNow(name), false);
+    return directory.inAnyTerm(() -> findNow(name));
   }
 
   private Future<Created> findNow(String name) {
@@ -378,9 +357,9 @@ final class HostService implements HostOperations {
       NoSuchObject unknownType = actors.unknownType(name);
       Optional<String> at = directory.placeOf(name);
       return at.isPresent() ? this.<Created>ask(at.get(), "find", name)
-          .recover(e -> Future.failedFuture(e instanceof ObjectGone ? LocalObjects.gone(name) : e))
+          .recover(e -> Future.failedFuture(e instanceof ObjectGone ? Missing.gone(name) : e))
           : led && directory.decides()
-              ? Future.failedFuture(unknownType == null ? LoneDirectory.noSuchObject(name) : unknownType)
+              ? Future.failedFuture(unknownType == null ? Missing.noSuchObject(name) : unknownType)
           : alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner("find", name);
     });
   }
@@ -475,17 +454,11 @@ final class HostService implements HostOperations {
         .sorted(Comparator.comparing(TypeInfo::name)).toList());
   }
 
-  /** The version of Holdfast that runs here. */
-  static String version() {
-    String version = HostService.class.getPackage().getImplementationVersion();
-    return version == null ? "development" : version;
-  }
-
   @Override
   public Future<DictValue> status() {
-    Map<Value, Value> status = new LinkedHashMap<>(DictValue.of("node", directory.nodeId(), "version", version(),
-        "objects", objects.size(), "other_hosts", new ArrayList<>(directory.otherHosts())).entries());
-    directory.control().ifPresent(cluster ->
+    Map<Value, Value> status = new LinkedHashMap<>(DictValue.of("node", directory.nodeId(), "version",
+        Peer.ownVersion(), "objects", objects.size(), "other_hosts", directory.otherHosts()).entries());
+    overview.cluster().ifPresent(cluster ->
         status.put(Value.of("reaches_owner"), Value.of(cluster.owner().isPresent())));
     return Future.succeededFuture(new DictValue(status));
   }
@@ -521,7 +494,7 @@ final class HostService implements HostOperations {
   // ---------------------------------------------------------------- the cluster
 
   private ClusterControl cluster() {
-    return directory.control().orElseThrow(() -> new BadArguments("this host has no cluster; to make it part of "
+    return overview.cluster().orElseThrow(() -> new BadArguments("this host has no cluster; to make it part of "
         + "one, restart it with --cluster HOST:PORT"));
   }
 
@@ -598,21 +571,19 @@ final class HostService implements HostOperations {
   @SuppressWarnings("unchecked") // the model knows the result's type
   private <T> Future<T> askOwner(String operation, Object... arguments) {
     OperationModel model = MODEL.operation(operation);
-    PromisedCall call = call(model, operation, arguments);
-    directory.callOwner(call);
-    return call.answer().map(result -> (T) model.resultObject(result));
+    return directory.askLeader(call(model, operation, arguments)).map(result -> (T) model.resultObject(result));
   }
 
-  private PromisedCall call(OperationModel model, String operation, Object... arguments) {
-    return new PromisedCall(new CallData(CallTarget.of(""), operation, model.arguments(arguments), Caller.anonymous(),
-        deadlineMs, null, null));
+  private CallData call(OperationModel model, String operation, Object... arguments) {
+    return new CallData(CallTarget.of(""), operation, model.arguments(arguments), Caller.anonymous(), deadlineMs, null,
+        null);
   }
 
   /** Has another node run one of these operations, for itself alone. */
   @SuppressWarnings("unchecked") // the model knows the result's type
   private <T> Future<T> ask(String node, String operation, Object... arguments) {
     OperationModel model = MODEL.operation(operation);
-    PromisedCall call = call(model, operation, arguments);
+    PromisedCall call = new PromisedCall(call(model, operation, arguments));
     directory.forward(node, call);
     return call.answer().map(result -> (T) model.resultObject(result)).recover(e -> Future.failedFuture(
         model.reads() ? HoldfastException.ofCallNotMade(e) : e)); // it does not matter whether a read ran

@@ -3,7 +3,6 @@ package io.holdfast.host;
 import io.holdfast.actor.ActorClasses;
 import io.holdfast.actor.ActorHost;
 import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.AskCall;
 import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -19,13 +18,9 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
-import io.holdfast.model.OperationModel;
-import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TypeModel;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectLimits;
-import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
@@ -39,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -52,8 +48,8 @@ final class HostedActors implements ActorHost {
   private final LocalObjects objects;
   private final Directory directory;
   private volatile ActorTable table; // null unless this host leads
-  private Router router;
-  private HostService service;
+  private Routes router;
+  private Function<CallData, Future<Value>> reader;
 
   HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory) {
     classes = ActorClasses.of(vertx);
@@ -63,10 +59,10 @@ final class HostedActors implements ActorHost {
     this.directory = directory;
   }
 
-  /** To be called before the journal starts. */
-  void connect(Router calls, HostService operations) {
+  /** To be called before the journal starts. @param reads does {@link #read} */
+  void connect(Routes calls, Function<CallData, Future<Value>> reads) {
     router = calls;
-    service = operations;
+    reader = reads;
   }
 
   ActorClasses classes() {
@@ -163,7 +159,7 @@ final class HostedActors implements ActorHost {
   NoSuchObject unknownType(String name) {
     String type = Names.isAnonymous(name) ? null : ActorNames.type(name);
     return type == null || !directory.isUnused(name) ? null
-        : new NoSuchObject(LoneDirectory.noSuchObject(name).getMessage() + ". If you mean an actor: "
+        : new NoSuchObject(Missing.noSuchObject(name).getMessage() + ". If you mean an actor: "
             + classes.missing(type));
   }
 
@@ -228,17 +224,6 @@ final class HostedActors implements ActorHost {
 
   @Override
   public Future<Value> read(CallData question) {
-    return service.find(question.target().name()).compose(found -> {
-      ObjectVerticle running = objects.running(found.name());
-      TypeModel model = running != null ? running.runtime().type().model() : service.model(found);
-      OperationModel operation = ObjectOperations.MODEL.find(question.operation());
-      operation = operation != null || model == null ? operation : model.operation(question.operation());
-      if (operation == null || !operation.reads()) {
-        throw AskCall.changes(question);
-      }
-      PromisedCall call = new PromisedCall(question.withIncarnation(found.incarnation()));
-      router.call(call);
-      return call.answer();
-    });
+    return reader.apply(question);
   }
 }

@@ -72,14 +72,14 @@ public final class JournalExport {
    * @throws BadJournal if the journal cannot be read, or if an object cannot be restored from its changes
    */
   public EndLine run(LongConsumer read) throws IOException {
-    KeptState state = KeptState.withoutHost(types);
-    long numbers = journal.replay(state.schema(), state::replay, read);
+    ReplayedState state = ReplayedState.withoutHost(types);
+    long numbers = journal.replay(state.types().codecs(), state::replay, read);
     out.write(new HeaderLine(ExportLine.VERSION, journal.node(), numbers, withSessions));
     for (Map.Entry<String, Map<String, Map<String, String>>> type : journal.schema().entrySet()) {
       out.write(new TypeLine(type.getKey(), type.getValue()));
     }
     if (withSessions) {
-      for (StoredRecord record : state.restoredSessions()) {
+      for (StoredRecord record : state.sessions().records()) {
         write(record);
       }
     }

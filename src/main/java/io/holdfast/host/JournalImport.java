@@ -52,7 +52,7 @@ public final class JournalImport {
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;
 
-  private final KeptState state;
+  private final ReplayedState state;
   private final ExportReader in;
   private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
   private final Set<String> sessions = new HashSet<>();
@@ -78,7 +78,7 @@ public final class JournalImport {
 
   /** @param types the known types; the changes of other types are copied unchecked */
   public JournalImport(Collection<ObjectType> types, ExportReader in) {
-    this.state = KeptState.withoutHost(types);
+    this.state = ReplayedState.withoutHost(types);
     this.in = in;
   }
 
@@ -131,7 +131,7 @@ public final class JournalImport {
       }
       line = in.next();
     }
-    state.schema().forEach((name, codec) -> schema.put(name, JournalBuilder.schemaOf(codec)));
+    state.types().codecs().forEach((name, codec) -> schema.put(name, JournalBuilder.schemaOf(codec)));
     out.schema(schema);
     return line;
   }

@@ -1,117 +1,103 @@
 package io.holdfast.host;
 
-import io.holdfast.error.HoldfastException;
-import io.holdfast.model.Call;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.write.ReplicatedLog.Term;
 
 /**
- * Whether this node leads its cluster, and which node does. A thread of the journal ends a term at any moment, while an
- * event loop begins to serve in it or hands it over. So each change tests and sets under one lock, and a term that has
- * ended never serves again. Calls only read, and take no lock. Thread-safe.
+ * The {@link Role} of this node. Only the core's thread changes it; other threads post events there. Any thread may
+ * read it, without a lock. The log ends a term at any moment, so a role whose term is over counts as none until the
+ * core hears of it.
  */
 final class Leadership {
-  /** The time from an election of this node until it steps down. */
-  static final class Term implements Call.Rescue {
-    private final Call.Rescue toNextLeader;
-    private volatile boolean over;
-
-    private Term(Call.Rescue toNextLeader) {
-      this.toNextLeader = toNextLeader;
-    }
-
-    boolean isOver() {
-      return over;
-    }
-
-    @Override
-    public boolean takes(Call call, HoldfastException failure) {
-      return over && toNextLeader.takes(call, failure);
-    }
-  }
-
-  private enum Role { FOLLOWS, TAKES_OVER, SERVES, HANDS_OVER }
-
-  /**
-   * @param term null while this node follows
-   * @param leader the node to which calls go; null while they wait
-   */
-  private record State(Role role, Term term, String leader) {
-  }
-
   private final String nodeId;
-  private final Call.Rescue toNextLeader;
-  private volatile State state = new State(Role.FOLLOWS, null, null); // written under the lock
+  private final Scheduler clock;
+  private volatile Role role = new Role.Follower(null);
+  private volatile long electedMs;
 
-  /** @param toNextLeader is offered the calls that fail after their term has ended */
-  Leadership(String nodeId, Call.Rescue toNextLeader) {
+  Leadership(String nodeId, Scheduler clock) {
     this.nodeId = nodeId;
-    this.toNextLeader = toNextLeader;
+    this.clock = clock;
   }
 
-  /** The node to which calls go; null if none is known. */
+  String nodeId() {
+    return nodeId;
+  }
+
+  Role role() {
+    return role;
+  }
+
+  /** The node to which calls go; null while they wait. */
   String leader() {
-    return state.leader;
+    return role instanceof Role.Follower follower ? follower.leader() : serving() != null ? nodeId : null;
   }
 
-  /** The term in which this node runs calls now; null if it runs none. */
+  /** The term in which this node runs calls; null if it runs none. */
   Term serving() {
-    State now = state;
-    return now.role == Role.SERVES ? now.term : null;
+    return role instanceof Role.Leader leader && !leader.term().isOver() ? leader.term() : null;
   }
 
-  /** Whether this node was elected and has not stepped down since. */
+  /** The term in which this node keeps the sessions, as it does while it takes over; null if it does not. */
+  Term keeping() {
+    Role now = role;
+    return now.term() == null || now.term().isOver() || now instanceof Role.HandingOver ? null : now.term();
+  }
+
+  /** Whether this node was elected, and has not stepped down since. */
   boolean isElected() {
-    return state.role != Role.FOLLOWS;
+    return role.term() != null;
   }
 
-  /** Whether this node runs calls, or prepares to after its election. */
-  boolean servesOrTakesOver() {
-    Role role = state.role;
-    return role == Role.SERVES || role == Role.TAKES_OVER;
+  long msSinceElection() {
+    return clock.nowMs() - electedMs;
   }
 
-  /** Begins a term. This node runs no calls in it before {@link #serve}. */
-  synchronized Term elect() {
-    stepDown();
-    state = new State(Role.TAKES_OVER, new Term(toNextLeader), state.leader);
-    return state.term;
+  // ---------------------------------------------------------------- changes
+
+  void takeOver(Term term) {
+    electedMs = clock.nowMs();
+    become(new Role.TakingOver(term));
   }
 
-  /** Begins to run calls, or goes on after a hand-over has failed. Returns false if that term has ended. */
-  synchronized boolean serve(Term term) {
-    if (term.over) {
-      return false;
+  /** Begins to run calls, or goes on after a hand-over has failed. Returns false if it is too late for that term. */
+  boolean serve(Term term) {
+    boolean may = role.term() == term && !term.isOver();
+    if (may) {
+      become(new Role.Leader(term));
     }
-    state = new State(Role.SERVES, term, nodeId);
-    return true;
+    return may;
   }
 
-  /** Has new calls wait for the next leader. Returns the term that is handed over; null if this node ran no calls. */
-  synchronized Term beginHandOver() {
+  /** Returns the term that is handed over; null if this node runs no calls. */
+  Term beginHandOver() {
     Term term = serving();
     if (term != null) {
-      state = new State(Role.HANDS_OVER, term, null);
+      become(new Role.HandingOver(term));
     }
     return term;
   }
 
-  /** Ends the term of this node, if it has one. Another leader that it has heard of stays known. */
-  synchronized void stepDown() {
-    State before = state;
-    state = new State(Role.FOLLOWS, null, nodeId.equals(before.leader) ? null : before.leader);
-    if (before.term != null) {
-      before.term.over = true;
+  /** Events of two threads may overtake each other, so the term that has ended need not be the present one. */
+  void stepDownIfOver() {
+    if (isElected() && role.term().isOver()) {
+      follow(null);
     }
   }
 
-  /** Another node says that it leads. The journal may not have ended the term of this one yet. */
-  synchronized void follow(String node) {
-    state = new State(state.role, state.term, node);
+  /** @param leader null for none */
+  void follow(String leader) {
+    become(new Role.Follower(leader));
   }
 
-  /** That node has left the cluster. */
-  synchronized void left(String node) {
-    if (node.equals(state.leader)) {
-      state = new State(state.role, state.term, null);
+  void stop() {
+    become(new Role.Stopped());
+  }
+
+  private void become(Role next) {
+    if (!clock.isCurrent()) {
+      throw new IllegalStateException("only the core's thread may change the role, not " + Thread.currentThread());
+    } else if (!(role instanceof Role.Stopped)) {
+      role = next;
     }
   }
 }

@@ -38,6 +38,11 @@ final class LocalObject {
     this.lasts = lasts;
   }
 
+  /** Whether it existed before this host was started or elected. */
+  boolean isFromJournal() {
+    return revived || dormant != null;
+  }
+
   /** Deploys the object first, if it comes from the journal and has not been called yet. */
   Future<ObjectVerticle> made() {
     Dormant sleeper = dormant;

@@ -2,7 +2,6 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.RestoredObject.Dormant;
@@ -409,9 +408,5 @@ final class LocalObjects {
   /** Whether objects are being removed without being dropped. Set before the first of them is removed. */
   boolean isEnding() {
     return ended != null;
-  }
-
-  static ObjectGone gone(String name) {
-    return new ObjectGone("the object '" + name + "' is gone; ask for the name again to get a new one");
   }
 }

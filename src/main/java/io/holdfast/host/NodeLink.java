@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.link.Scheduler;
@@ -13,10 +14,10 @@ import io.holdfast.wire.BadLength;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -24,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls between nodes over the event bus, at {@code holdfast.host.<nodeId>}. The bus loses messages when a node dies
- * and tells nobody, so the link keeps its own account of the calls under way.
+ * Calls between nodes over a {@link Transport}. That loses messages when a node dies and tells nobody, so the link
+ * keeps its own account of the calls under way.
  *
  * <p>A call that was sent and not answered fails with {@code Unknown}, whatever happened to the other node: it may have
  * run the call before it died, stopped or was taken for dead. {@code Unavailable} means that the message never left
  * this node.
  *
- * <p>{@link #forward} may be called on any thread; all else, and every answer, is on the link's context.
+ * <p>{@link #forward} may be called on any thread; all else, and every answer, is on the core's thread.
  */
 final class NodeLink {
   private static final Logger log = LoggerFactory.getLogger(NodeLink.class);
@@ -44,7 +45,7 @@ final class NodeLink {
   /** What one node's machinery can ask another's. */
   interface Topic {
     /** @param from the node that asks */
-    Future<Value> answer(String from, List<Value> arguments);
+    Future<Value> answer(String from, Fields arguments);
   }
 
   private final Transport transport;
@@ -55,6 +56,7 @@ final class NodeLink {
   private final Map<String, Topic> topics = new HashMap<>();
   private final AtomicLong ids = new AtomicLong(); // never used twice, also when a node leaves and comes back
   private Consumer<NodeCall> receiver;
+  private BiConsumer<String, Throwable> whenUnreachable;
   private Clock.Timer checks = () -> { };
   private volatile boolean closed;
 
@@ -70,9 +72,13 @@ final class NodeLink {
     topics.put(name, topic);
   }
 
-  /** @param calls runs the calls of other nodes */
-  Future<Void> open(Consumer<NodeCall> calls) {
+  /**
+   * @param calls runs the calls of other nodes
+   * @param unreachable is told of the node, and why, when a message could not be sent
+   */
+  Future<Void> open(Consumer<NodeCall> calls, BiConsumer<String, Throwable> unreachable) {
     receiver = calls;
+    whenUnreachable = unreachable;
     checks = clock.every(CHECK_EVERY_MS, this::check);
     return register();
   }
@@ -128,7 +134,7 @@ final class NodeLink {
     return new RemoteNode.Fate() {
       @Override
       public void notHere(String at) {
-        call.fail(LocalObjects.gone(call.target().name()));
+        call.fail(new ObjectGone(call + " did not run: its object is not at that node any more; ask for it again"));
       }
 
       @Override
@@ -138,23 +144,25 @@ final class NodeLink {
     };
   }
 
-  /** Runs the task on the link's context. */
-  void run(Runnable task) {
-    clock.run(task);
+  /** Whether the node has answered anything since this was last asked. */
+  boolean hasAnswered(String node) {
+    RemoteNode remote = nodes.get(node);
+    return remote != null && remote.hasAnswered();
   }
 
-  /** Another node owns the cluster's objects now. The parameters are those of {@link RemoteNode#moved}. */
-  void moved(String node, boolean all) {
-    RemoteNode remote = nodes.get(node);
-    if (remote != null) {
-      remote.moved(all, "another node owns the objects of node " + node + " now");
-    }
+  /** That node leads now, so the others may not answer. @param all see {@link RemoteNode#moved} */
+  void leaderIs(String leader, boolean all) {
+    nodes.forEach((node, remote) -> {
+      if (!node.equals(leader)) {
+        remote.moved(all, "another node owns the objects of node " + node + " now");
+      }
+    });
   }
 
   private RemoteNode remote(String node) {
     RemoteNode remote = nodes.get(node);
     return remote != null ? remote : nodes.computeIfAbsent(node, id -> new RemoteNode(id, nodeId, transport,
-        ids, clock, isMember));
+        ids, clock, isMember, why -> whenUnreachable.accept(id, why)));
   }
 
   /** The node has left the cluster: what is under way to it fails, what it had under way here is cancelled. */
@@ -200,7 +208,7 @@ final class NodeLink {
   private boolean answer(String from, Call call) {
     Topic topic = call.target().name().isEmpty() ? topics.get(call.operation()) : null;
     if (topic != null) {
-      run(() -> answer(from, call, topic));
+      clock.run(() -> answer(from, call, topic));
     }
     return topic != null;
   }
@@ -208,16 +216,16 @@ final class NodeLink {
   private static void answer(String from, Call call, Topic topic) {
     Arguments arguments = call.arguments();
     try {
-      topic.answer(from, IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList())
+      topic.answer(from, new Fields(IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList()))
           .onSuccess(call::succeed).onFailure(e -> {
             if (e == ELSEWHERE && call instanceof NodeCall remote) {
               remote.moved(false);
             } else {
-              call.fail(Router.asHoldfast(e));
+              call.fail(Call.errorOf(e));
             }
           });
     } catch (RuntimeException e) {
-      call.fail(Router.asHoldfast(e));
+      call.fail(Call.errorOf(e));
     }
   }
 }

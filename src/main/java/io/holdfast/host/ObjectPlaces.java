@@ -65,8 +65,8 @@ final class ObjectPlaces {
       return new ObjectGone("'" + name + "' was lost with its node, which has left the cluster; ask for the name again "
           + "to get a new one");
     }
-    return Names.isAnonymous(name) && !isMember.test(nodeOfAnonymous(name)) ? LocalObjects.gone(name)
-        : LoneDirectory.noSuchObject(name);
+    return Names.isAnonymous(name) && !isMember.test(nodeOfAnonymous(name)) ? Missing.gone(name)
+        : Missing.noSuchObject(name);
   }
 
   /** Another node has said so; it can be asked again. */

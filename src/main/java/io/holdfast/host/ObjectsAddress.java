@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Call;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectVerticle;
@@ -127,7 +128,7 @@ final class ObjectsAddress {
         throw new BadArguments("send a JSON object {\"op\": \"open\", \"lease\": ms}");
       }
       session(body).onSuccess(message::reply)
-          .onFailure(e -> BusCall.refuse(message, Router.asHoldfast(e)));
+          .onFailure(e -> BusCall.refuse(message, Call.errorOf(e)));
     } catch (HoldfastException e) {
       BusCall.refuse(message, e);
     } catch (ClassCastException | IllegalArgumentException e) {

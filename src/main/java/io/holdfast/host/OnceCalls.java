@@ -6,8 +6,6 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -19,21 +17,8 @@ import java.util.function.Consumer;
 final class OnceCalls {
   /** The most answers kept for a session that does not confirm them. */
   static final int MOST_KEPT = 10_000;
-  /** The operation that drops an object. A session must remember it across restarts, unlike creation. */
-  static final String DROP = "drop";
 
-  private static final class Known {
-    final String operation;
-    final Future<Value> answer;
-    boolean happened; // it may not be durable yet
-
-    Known(String operation, Future<Value> answer) {
-      this.operation = operation;
-      this.answer = answer;
-    }
-  }
-
-  private final TreeMap<Long, Known> answers = new TreeMap<>();
+  private final TreeMap<Long, Future<Value>> answers = new TreeMap<>();
 
   /**
    * @param operation the name of the operation
@@ -48,15 +33,15 @@ final class OnceCalls {
         throw new BadArguments("call " + callId + " did not run: it is below the floor " + floor
             + ", so its session has the answer already");
       }
-      Known there = answers.get(callId);
+      Future<Value> there = answers.get(callId);
       if (there != null) {
-        return there.answer;
+        return there;
       }
       if (answers.size() >= MOST_KEPT) {
         throw new Unavailable(operation + " did not run: the session has " + MOST_KEPT + " unacknowledged answers "
             + "of making and dropping objects, the limit; send a higher floor with the next call");
       }
-      answers.put(callId, new Known(operation, mine.future()));
+      answers.put(callId, mine.future());
     }
     mine.future().onFailure(failed -> {
       if (!(failed instanceof Unknown)) {
@@ -67,23 +52,9 @@ final class OnceCalls {
     return mine.future();
   }
 
-  /** The call has taken effect. Called before the effect is durable, and so before the call is answered. */
-  synchronized void happened(long callId) {
-    Known known = answers.get(callId);
-    if (known != null) {
-      known.happened = true;
-    }
-  }
-
-  /** The calls of this operation that have taken effect and may be repeated, whether durable or not. */
-  synchronized List<Long> happened(String operation) {
-    return answers.entrySet().stream().filter(entry -> entry.getValue().operation.equals(operation)
-        && (entry.getValue().happened || entry.getValue().answer.succeeded())).map(Map.Entry::getKey).toList();
-  }
-
-  /** A call of this operation succeeded without a result before this host was started. */
-  synchronized void restore(long callId, String operation) {
-    answers.put(callId, new Known(operation, Future.succeededFuture(Value.none())));
+  /** A call succeeded without a result, before this host was started or elected. */
+  synchronized void restore(long callId) {
+    answers.put(callId, Future.succeededFuture(Value.none()));
   }
 
   private synchronized void forget(long callId) {

@@ -42,7 +42,7 @@ final class RemoteNode {
     void lost(boolean mayHaveRun, String why);
 
     /** Whether the call went to that node only because it owned the objects of the cluster. */
-    default boolean isForOwner() {
+    default boolean isForLeader() {
       return false;
     }
 
@@ -76,6 +76,7 @@ final class RemoteNode {
   private final ConcurrentHashMap<Long, SentCall> outgoing = new ConcurrentHashMap<>();
   private final AtomicInteger questions = new AtomicInteger(); // among them
   private final ConcurrentHashMap<Long, NodeCall> incoming = new ConcurrentHashMap<>();
+  private boolean hasAnswered;
   private volatile String gone; // who has left the cluster, "this node" or "that node"; null while both are there
 
   /**
@@ -84,18 +85,28 @@ final class RemoteNode {
    * @param ids gives the numbers of calls
    */
   RemoteNode(String node, String nodeId, Transport transport, AtomicLong ids, Scheduler clock,
-      Predicate<String> isMember) {
+      Predicate<String> isMember, Consumer<Throwable> unreachable) {
     this.node = node;
     this.nodeId = nodeId;
     this.ids = ids;
     this.clock = clock;
     this.isMember = isMember;
-    outbox = new Outbox(clock, message -> transport.send(node, message).onFailure(e -> notSent(message, e)));
+    outbox = new Outbox(clock, message -> transport.send(node, message).onFailure(e -> {
+      notSent(message, e);
+      unreachable.accept(e);
+    }));
   }
 
   /** The id of the other node. */
   String id() {
     return node;
+  }
+
+  /** Whether an answer has come since this was last asked. */
+  boolean hasAnswered() {
+    boolean has = hasAnswered;
+    hasAnswered = false;
+    return has;
   }
 
   boolean isIdle() {
@@ -149,6 +160,7 @@ final class RemoteNode {
   /** Takes a message about a call that is under way. */
   void receive(LinkMessage message) {
     long id = message.id;
+    hasAnswered |= LinkMessage.isAnswer(message.type);
     switch (message.type) {
       case LinkMessage.RESULT -> answered(id, sent -> {
         if (message.confirms) {
@@ -207,7 +219,7 @@ final class RemoteNode {
    */
   void moved(boolean all, String why) {
     outgoing.forEach((id, sent) -> {
-      if (sent.fate.isForOwner() && (all || sent.fate.mayRepeat())) {
+      if (sent.fate.isForLeader() && (all || sent.fate.mayRepeat())) {
         answered(id, moved -> moved.fate.lost(true, why));
       }
     });

@@ -2,18 +2,21 @@ package io.holdfast.host;
 
 import io.holdfast.access.Principal;
 import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.AskCall;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.JointTurn;
+import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
@@ -28,7 +31,7 @@ import org.jetbrains.annotations.ApiStatus;
  * node. Thread-safe. The answer may come on any thread.
  */
 @ApiStatus.Internal
-public final class Router {
+public final class Router implements Routes {
   private final LocalObjects objects;
   private final HostedActors actors;
   private final Directory directory;
@@ -63,7 +66,7 @@ public final class Router {
     }
   }
 
-  /** Routes a call of trusted code, without checking permissions. */
+  @Override
   public void call(Call call) {
     if (isBatch(call)) {
       atFirstObject(call, batch -> call(batch, host));
@@ -114,11 +117,7 @@ public final class Router {
   }
 
   private static boolean changesNames(Call call) {
-    return call.operation().equals("drop") || isCreate(call);
-  }
-
-  private static boolean isCreate(Call call) {
-    return call.operation().equals("create") && call.target().name().isEmpty();
+    return call.operation().equals("drop") || call.operation().equals("create") && call.target().name().isEmpty();
   }
 
   /** No object can remember the calls that make or drop it, so the session remembers them. */
@@ -145,35 +144,19 @@ public final class Router {
         session.made(name.value());
       }
       call.succeed(result);
-    }).onFailure(e -> call.fail(asHoldfast(e)));
+    }).onFailure(e -> call.fail(Call.errorOf(e)));
   }
 
   private void route(Call call, HostOperations service) {
     if (!callHere(call, service)) {
       String name = call.target().name();
-      objects.whenGone(name).onSuccess(gone -> directory.call(call)).onFailure(e -> call.fail(notFound(call, e)));
+      objects.whenGone(name).onSuccess(gone -> directory.call(call))
+          .onFailure(e -> call.fail(Missing.of(call.target(), e)));
     }
   }
 
-  /** If the call names an incarnation, its object existed, so it is gone rather than unknown. */
-  static HoldfastException notFound(Call call, Throwable failure) {
-    return notFound(call.target(), failure);
-  }
-
-  private static HoldfastException notFound(CallTarget target, Throwable failure) {
-    return failure instanceof NoSuchObject && target.incarnation() != CallTarget.ANY
-        ? LocalObjects.gone(target.name()) : HoldfastException.ofCallNotMade(failure);
-  }
-
-  /**
-   * Runs a call of another node.
-   *
-   * @return false if the object is not here; the call is not answered then
-   */
-  boolean callHere(Call call) {
-    if (isCreate(call)) {
-      directory.takes(call); // so that it goes on at the next owner if this one is deposed before its journal answers
-    }
+  @Override
+  public boolean callHere(Call call) {
     if (closed) {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
     } else if (call.caller().repeatable() && changesNames(call) && directory.decides()) {
@@ -216,7 +199,8 @@ public final class Router {
     if (table == null) {
       NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? actors.unknownType(name) : null;
       if (unknown != null) {
-        objects.whenGone(name).onComplete(gone -> call.fail(gone.succeeded() ? unknown : notFound(call, gone.cause())));
+        objects.whenGone(name).onComplete(gone ->
+            call.fail(gone.succeeded() ? unknown : Missing.of(call.target(), gone.cause())));
       }
       return unknown != null;
     } else if (!directory.takes(call)) {
@@ -261,9 +245,26 @@ public final class Router {
       return Future.failedFuture(ActorTable.takesNoBatch(name));
     }
     return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
-        directory.decides() && directory.placeOf(name).isEmpty() ? notFound(other, LoneDirectory.noSuchObject(name))
+        directory.decides() && directory.placeOf(name).isEmpty()
+            ? Missing.of(other, Missing.noSuchObject(name))
             : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
                 + "', so they cannot be in one batch; make both durable, or call them one by one")));
+  }
+
+  /** Runs a call that an actor makes with {@code ask}, if its operation only reads. */
+  Future<Value> read(CallData question) {
+    return host.find(question.target().name()).compose(found -> {
+      ObjectVerticle running = objects.running(found.name());
+      TypeModel model = running != null ? running.runtime().type().model() : host.model(found);
+      OperationModel operation = ObjectOperations.MODEL.find(question.operation());
+      operation = operation != null || model == null ? operation : model.operation(question.operation());
+      if (operation == null || !operation.reads()) {
+        throw AskCall.changes(question);
+      }
+      PromisedCall call = new PromisedCall(question.withIncarnation(found.incarnation()));
+      call(call);
+      return call.answer();
+    });
   }
 
   /** Starts to accept calls, after the journal was read. */
@@ -275,17 +276,13 @@ public final class Router {
     closed = true;
   }
 
-  boolean isOpen() {
+  @Override
+  public boolean isOpen() {
     return opened;
   }
 
-  boolean isClosed() {
+  @Override
+  public boolean isClosed() {
     return closed;
-  }
-
-  /** The error of a failed call. If the failure is not one of Holdfast's, it is a defect, and the call may have run. */
-  static HoldfastException asHoldfast(Throwable failure) {
-    return failure instanceof HoldfastException known ? known
-        : new Unknown("the host failed while it ran the call: " + failure + "; it may have taken effect");
   }
 }

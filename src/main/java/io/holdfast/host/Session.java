@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -36,6 +37,11 @@ public final class Session {
     /** Whether the client is gone when this is. Else only its lease tells. */
     default boolean isConnection() {
       return true;
+    }
+
+    /** The node that has the connection; empty for this one. */
+    default Optional<String> otherNode() {
+      return Optional.empty();
     }
 
     /** Whether the client still asks something now and then. Without a connection, it may leave without a word. */
@@ -133,7 +139,7 @@ public final class Session {
   /** Whether a connection of this node uses the session. */
   boolean isAttachedHere() {
     Attachment now = attachment();
-    return now != null && !(now instanceof ClusterSessions.Elsewhere);
+    return now != null && now.otherNode().isEmpty();
   }
 
   synchronized Attachment attachment() {

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import com.hazelcast.cluster.Member;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -7,18 +8,16 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
-import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.overview.Client;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +43,6 @@ public final class SessionTable implements SessionLedger {
   private static final long LOOK_AT_DISK_MS = 100;
 
   private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
-  private final EndedSessions gone = new EndedSessions(); // in a cluster
   private final AtomicInteger count = new AtomicInteger();
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -60,7 +58,8 @@ public final class SessionTable implements SessionLedger {
   private volatile long longestLeaseMs;
   private final Journal journal;
   private volatile Future<?> restored = Future.succeededFuture();
-  private volatile ClusterSessions cluster; // null if this host is alone
+  private volatile SessionRegistry registry = new SessionRegistry(); // of the latest term of this host
+  private volatile SessionLeader cluster; // null if this host is alone
 
   /**
    * @param ids creates unguessable ids that begin with this node's id
@@ -82,24 +81,13 @@ public final class SessionTable implements SessionLedger {
     longestLeaseMs = longestLease;
   }
 
-  /** From now on, the owner of the cluster's objects keeps the sessions. */
-  void openToCluster(ClusterSessions others) {
-    cluster = others;
+  /** From now on, the leader of the cluster keeps the sessions. */
+  void openToCluster(SessionLeader leader) {
+    cluster = leader;
   }
 
-  /** Whether this table has all sessions. Otherwise it has those of this node's clients, and those of its objects. */
-  private boolean isWhole() {
-    ClusterSessions others = cluster;
-    return others == null || others.isWholeHere();
-  }
-
-  /**
-   * Whether this node keeps the sessions. A new owner does before other nodes have told it which connections they use,
-   * so nobody can resume a session yet.
-   */
   private boolean isKeptHere() {
-    ClusterSessions others = cluster;
-    return others == null || others.areKeptHere();
+    return cluster == null || cluster.isHere();
   }
 
   /**
@@ -119,13 +107,8 @@ public final class SessionTable implements SessionLedger {
     SessionOpened opened = new SessionOpened(ids.get(), secrets.get(), leaseMs, user);
     Promise<Void> kept = Promise.promise();
     Session session = add(opened, client, attachment, kept.future());
-    (isKeptHere() ? keepOrPassOn(session) : cluster.open(session)).onComplete(kept);
+    (cluster == null || leaseMs == 0 && isKeptHere() ? keep(opened) : cluster.open(session)).onComplete(kept);
     return session;
-  }
-
-  /** An owner that is deposed before its journal has the session asks the next one, as any other node would. */
-  private Future<Void> keepOrPassOn(Session session) {
-    return keep(session.opened()).recover(e -> isKeptHere() ? Future.failedFuture(e) : cluster.open(session));
   }
 
   /** The same lease, or the longest that this host allows if that is shorter. */
@@ -139,7 +122,7 @@ public final class SessionTable implements SessionLedger {
       throw new TooLarge("this host has " + maxSessions + " sessions, its limit; close some or raise limits.sessions");
     }
     Session session = new Session(opened, client, attachment, kept, clock.nowMs());
-    sessions.put(session.id(), session); // before the journal: later snapshots must contain it
+    sessions.put(session.id(), session);
     return session;
   }
 
@@ -151,6 +134,7 @@ public final class SessionTable implements SessionLedger {
     if (opened.leaseMs() == 0) {
       return Future.succeededFuture();
     }
+    registry.opened(opened); // before the journal: later snapshots must contain it
     Future<Void> kept = journal.append(opened, Runnable::run);
     if (kept.isComplete()) {
       return kept;
@@ -187,7 +171,7 @@ public final class SessionTable implements SessionLedger {
    */
   public Future<Session> resume(String id, String user, Predicate<byte[]> proves, ClientInfo client,
       Session.Attachment attachment) {
-    if (!isWhole()) {
+    if (cluster != null && !cluster.servesHere()) {
       return cluster.find(id).compose(opened -> mayResume(opened, user, proves) ? cluster.attach(id, client)
           .map(number -> attachHere(opened, client, attachment, number)) : Future.failedFuture(cannotResume()));
     }
@@ -223,7 +207,7 @@ public final class SessionTable implements SessionLedger {
    */
   public Future<Boolean> settle(Session session, String operation, List<Value> calls) {
     return isKeptHere() ? restored.compose(awake -> session.settle(operation, calls, member -> true))
-        : cluster.ledger().settle(session, operation, calls);
+        : cluster.settle(session, operation, calls);
   }
 
   /** Objects from the journal enlist one after the other. @param all completes when the last one has */
@@ -236,7 +220,7 @@ public final class SessionTable implements SessionLedger {
     if (isKeptHere() || session.leaseMs() == 0) {
       detached(session, attachment, session.leaseMs());
     } else if (session.release(attachment)) {
-      cluster.detached(session.id(), session.floor(), attachment.isConnection());
+      cluster.detached(session, attachment.isConnection());
       leave(session);
     }
   }
@@ -251,7 +235,7 @@ public final class SessionTable implements SessionLedger {
   void leave(Session session) {
     giveAway(session);
     if (sessions.get(session.id()) == session) {
-      cluster.ledger().enlist(List.of(session.id()));
+      cluster.enlist(session.id());
     }
   }
 
@@ -271,73 +255,86 @@ public final class SessionTable implements SessionLedger {
   }
 
   private Future<Void> ended(Session session) {
-    boolean isKeptHere = isKeptHere();
-    if (cluster != null && isKeptHere) {
-      gone.add(session.id());
+    SessionRegistry ofTerm = registry; // first: the next term has another
+    if (!isKeptHere()) {
+      return forget(session, () -> session.isAdopted() ? Future.succeededFuture() : cluster.end(session));
     }
+    ofTerm.ended(session.id());
+    return forget(session, () -> !isInJournal(session) ? Future.succeededFuture()
+        : cluster == null ? keepEnd(session.id()) : cluster.end(session));
+  }
+
+  /** At the leader: a node, perhaps this one, says that the session has ended. Completes when that is durable. */
+  Future<Void> end(String id, long floor) {
+    registry.ended(id);
+    Session session = sessions.get(id);
+    if (session == null || !session.end()) {
+      return keepEnd(id);
+    }
+    session.advanceFloor(floor);
+    return forget(session, () -> isInJournal(session) ? keepEnd(id) : Future.succeededFuture());
+  }
+
+  private Future<Void> keepEnd(String id) {
+    return journal.append(new SessionEnded(id), Runnable::run);
+  }
+
+  /** Its locks are released only when its end is durable. Otherwise it could exist after a restart, and hold them. */
+  private Future<Void> forget(Session session, Supplier<Future<Void>> makeDurable) {
     if (sessions.remove(session.id(), session)) {
       count.decrementAndGet();
       if (!session.client().name().isEmpty()) {
         endedNames.put(session.id(), session.client().name());
       }
     }
-    Future<Void> kept = isKeptHere && isInJournal(session)
-        ? journal.append(new SessionEnded(session.id()), Runnable::run)
-        : isKeptHere || session.isAdopted() ? Future.succeededFuture() : cluster.end(session.id(), session.floor());
-    // Its locks are released only then. Otherwise the session could exist after a restart and still hold them.
-    kept.onComplete(done -> session.tellEnd());
-    return kept;
+    return makeDurable.get().onComplete(done -> session.tellEnd());
   }
 
   /**
    * Whether the journal must have the session's end. A session without a lease enters the journal with its first
-   * change. No restart of a single host brings it back, but the next owner of a cluster's objects would wait for its
-   * node.
+   * change. No restart of a single host brings it back, but the next leader of a cluster would wait for its node.
    */
   private boolean isInJournal(Session session) {
     return session.leaseMs() > 0 || cluster != null && session.hasHadMembers();
   }
 
-  // ---------------------------------------------------------------- what was kept
+  // ---------------------------------------------------------------- this host leads
 
-  /** Takes over the sessions of the journal. Their leases start to run, until their nodes say that they are in use. */
-  void serve(KeptSessions kept) {
-    gone.addAll(kept.ended());
-    for (SessionOpened opened : kept.all()) {
+  /** Takes over the sessions of the log. Their leases start to run, until their nodes say that they are in use. */
+  void serve(SessionRegistry ofLog) {
+    registry = ofLog;
+    for (Session session : sessions.values()) { // an earlier leader may have ended them while it could not say so
+      if (ofLog.hasEnded(session.id())
+          || session.leaseMs() > 0 && session.kept().succeeded() && journal.durable() && !ofLog.has(session.id())) {
+        endedElsewhere(session);
+      }
+    }
+    for (SessionOpened opened : ofLog.all()) {
       Session session = adopt(opened.session());
       session.known(opened);
-      session.advanceFloor(kept.floor(session.id()));
-      kept.drops(session.id()).forEach(call -> session.onceCalls().restore(call, OnceCalls.DROP));
+      session.advanceFloor(ofLog.floor(session.id()));
+      ofLog.drops(session.id()).forEach(session.onceCalls()::restore);
       detached(session, null, session.leaseMs());
     }
     if (cluster != null) {
-      kept.known().forEach(id -> expect(id).advanceFloor(kept.floor(id)));
+      ofLog.known().forEach(id -> adopt(id).advanceFloor(ofLog.floor(id)));
+      adopted().forEach(this::expect);
     }
+  }
+
+  /** What the log says of sessions, while this host leads. */
+  SessionRegistry registry() {
+    return registry;
   }
 
   /** Whether the session has ended lately. Other nodes may not know it yet. */
   boolean hasEnded(String id) {
-    return gone.has(id);
+    return registry.hasEnded(id);
   }
 
   /** The node of the session will soon say that it lives. Otherwise it ends. */
-  Session expect(String id) {
-    Session session = adopt(id);
-    detached(session, null, ClusterSessions.LONGEST_SILENCE_MS); // this node may know it already, and not its lease
-    return session;
-  }
-
-  /** The records for a snapshot: the sessions that outlive their connections, and their calls that dropped objects. */
-  List<StoredRecord> kept() {
-    List<StoredRecord> kept = new ArrayList<>();
-    for (Session session : sessions.values()) {
-      if (session.leaseMs() > 0) {
-        kept.add(session.opened());
-        session.onceCalls().happened(OnceCalls.DROP).forEach(call ->
-            kept.add(new KeptDrop(new CallNumber(session.id(), call))));
-      }
-    }
-    return kept;
+  void expect(String id) {
+    detached(adopt(id), null, SessionLeader.LONGEST_SILENCE_MS); // this node may know it already, and not its lease
   }
 
   // ---------------------------------------------------------------- other nodes
@@ -399,7 +396,8 @@ public final class SessionTable implements SessionLedger {
   /** The node of these clients is gone. */
   void detachAll(String node) {
     for (Session session : sessions.values()) {
-      if (session.attachment() instanceof ClusterSessions.Elsewhere there && there.isAt(node)) {
+      Session.Attachment there = session.attachment();
+      if (there != null && there.otherNode().equals(Optional.of(node))) {
         detach(session, there);
       }
     }
@@ -415,18 +413,21 @@ public final class SessionTable implements SessionLedger {
     return sessions.values().stream().filter(Session::isAdopted).map(Session::id).toList();
   }
 
-  /**
-   * The node that keeps the session has ended it. A client of this node that still uses the session is disconnected: it
-   * connects again, and then gets another session.
-   */
+  /** The node that keeps the session has ended it. */
   void endAdopted(String id, long floor) {
     Session session = sessions.get(id);
-    if (session == null || isKeptHere() && !session.isAdopted()) {
-      return;
+    if (session != null && (!isKeptHere() || session.isAdopted())) {
+      session.advanceFloor(floor);
+      endedElsewhere(session);
     }
-    session.advanceFloor(floor);
+  }
+
+  /** A client of this node that still uses the session is disconnected. It connects again, and gets another. */
+  private void endedElsewhere(Session session) {
     Session.Attachment attachment = session.attachment();
-    end(session); // first: whoever hears of the end may look at the session
+    if (session.end()) { // first: whoever hears of the end may look at the session
+      forget(session, Future::succeededFuture);
+    }
     if (attachment != null) {
       attachment.displaced();
     }
@@ -487,7 +488,7 @@ public final class SessionTable implements SessionLedger {
 
   @Override
   public void admit(Call call, Runnable next) {
-    ClusterSessions others = cluster;
+    SessionLeader others = cluster;
     if (call instanceof BusCall && call.caller().session() != null) { // it has no connection that counts it
       Session ofBus = sessions.get(call.caller().session());
       if (ofBus != null) {
@@ -506,7 +507,7 @@ public final class SessionTable implements SessionLedger {
       }
       next.run();
     } else {
-      others.ledger().admit(call, next);
+      others.admit(call, next);
     }
   }
 
@@ -542,7 +543,7 @@ public final class SessionTable implements SessionLedger {
   public void dropped(String session, long callId) {
     Session found = sessions.get(session);
     if (found != null) {
-      found.onceCalls().happened(callId);
+      registry.dropped(new CallNumber(session, callId), found.floor());
     }
   }
 

@@ -71,6 +71,12 @@ public abstract class Call {
     return ((nowMs ^ deadline) & (millis ^ deadline)) < 0 ? NO_DEADLINE : deadline;
   }
 
+  /** The error of a failed call. If the failure is not one of Holdfast's, it is a defect, and the call may have run. */
+  public static HoldfastException errorOf(Throwable failure) {
+    return failure instanceof HoldfastException known ? known
+        : new Unknown("the host failed while it ran the call: " + failure + "; it may have taken effect");
+  }
+
   /** Receives the answer, exactly once: the failure, or the result when {@code failure} is null. */
   protected abstract void answered(Value result, HoldfastException failure);
 

@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record Time(LongSupplier monotonic, LongSupplier wall) {
   public static final Time MACHINE = new Time(() -> System.nanoTime() / 1_000_000, System::currentTimeMillis);
 
-  long nowMs() {
+  public long nowMs() {
     return monotonic.getAsLong();
   }
 

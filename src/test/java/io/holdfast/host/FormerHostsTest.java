@@ -97,7 +97,7 @@ class FormerHostsTest {
     await(kept.release(), "a release");
     assertThat(cat.session()).isEqualTo(session);
     assertThat(second.notReady()).isEmpty();
-    assertThat(third.clusterStatus().orElseThrow().summary()).isEqualTo(FormerHosts.SUMMARY);
+    assertThat(third.clusterStatus().orElseThrow().summary()).startsWith("This cluster keeps no copies");
 
     Vertx plain = plainVertx();
     assertThat(await(plain.eventBus().<JsonObject>request("holdfast.objects", new JsonObject().put("op", "get"),

@@ -1,113 +1,90 @@
 package io.holdfast.host;
 
+import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.Leadership.Term;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/** A term may end at any moment, on another thread than the one that begins to serve in it. */
-@Timeout(120)
+/** The log ends a term at any moment, and its events may overtake each other on their way to the core. */
 class LeadershipTest {
-  private static final int RACES = 50_000;
-  private static final int SPINS_BEFORE_YIELD = 1_000;
+  private final Vertx vertx = Vertx.vertx();
+  private final Scheduler core = new ContextClock(((VertxInternal) vertx).createEventLoopContext());
+  private final Leadership leadership = new Leadership("here", core);
+  private final Term first = new Term(1, List.of());
+  private final Term second = new Term(2, List.of());
 
-  private final Leadership leadership = new Leadership("here", (call, failure) -> true);
+  @AfterEach
+  void close() {
+    await(vertx.close(), "the end of Vert.x");
+  }
+
+  private void onCore(Runnable steps) {
+    await(core.ask(() -> {
+      steps.run();
+      return Future.succeededFuture();
+    }), "the steps");
+  }
 
   @Test
-  void aTermThatHasEndedNeverServesThoughTheNodeIsElectedAgain() {
-    Term first = leadership.elect();
-    leadership.stepDown();
-    assertThat(leadership.serve(first)).isFalse();
-    Term second = leadership.elect();
-    assertThat(leadership.serve(first)).isFalse();
-    assertThat(leadership.serving()).isNull();
-    assertThat(leadership.serve(second)).isTrue();
-    assertThat(leadership.serving()).isSameAs(second);
+  void noOtherThreadChangesTheRole() {
+    assertThatThrownBy(() -> leadership.takeOver(first)).hasMessageContaining("only the core's thread");
+  }
+
+  @Test
+  void aLeaderRunsNoCallsFromTheMomentItsTermIsOver() {
+    onCore(() -> {
+      leadership.takeOver(first);
+      leadership.serve(first);
+    });
     assertThat(leadership.leader()).isEqualTo("here");
-  }
-
-  @Test
-  void aHandOverThatFailsGoesOnInItsTermUnlessThatHasEnded() {
-    Term term = leadership.elect();
-    assertThat(leadership.beginHandOver()).as("before it serves").isNull();
-    leadership.serve(term);
-    assertThat(leadership.beginHandOver()).isSameAs(term);
+    first.end();
+    assertThat(leadership.serving()).isNull();
+    assertThat(leadership.keeping()).isNull();
     assertThat(leadership.leader()).isNull();
-    assertThat(leadership.servesOrTakesOver()).isFalse();
-    assertThat(leadership.serve(term)).isTrue();
-    leadership.beginHandOver();
-    leadership.stepDown();
-    assertThat(leadership.serve(term)).isFalse();
   }
 
   @Test
-  void aFailedCallGoesToTheNextLeaderOnlyAfterItsTerm() {
-    Term term = leadership.elect();
-    assertThat(term.takes(null, new Unavailable("a full disk"))).isFalse();
-    leadership.stepDown();
-    assertThat(term.takes(null, new Unavailable("another leader"))).isTrue();
+  void theLateEndOfATermDoesNotEndTheNext() {
+    first.end();
+    onCore(() -> {
+      leadership.takeOver(second);
+      leadership.stepDownIfOver();
+      assertThat(leadership.serve(first)).isFalse();
+    });
+    assertThat(leadership.role()).isEqualTo(new Role.TakingOver(second));
   }
 
   @Test
-  void aNodeThatStepsDownWhileItTakesOverDoesNotServe() {
-    race(term -> { }, leadership::serve, null);
-  }
-
-  @Test
-  void aNodeThatStepsDownWhileItsHandOverFailsDoesNotServe() {
-    race(leadership::serve, term -> {
+  void aHandOverThatFailsGoesOnInItsTermUnlessAnotherLeaderHasSpoken() {
+    onCore(() -> {
+      leadership.takeOver(first);
+      assertThat(leadership.beginHandOver()).as("before it serves").isNull();
+      leadership.serve(first);
+      assertThat(leadership.beginHandOver()).isSameAs(first);
+      assertThat(leadership.leader()).isNull();
+      assertThat(leadership.serve(first)).isTrue();
       leadership.beginHandOver();
-      leadership.serve(term);
-    }, null);
+      leadership.follow("next");
+      assertThat(leadership.serve(first)).isFalse();
+    });
+    assertThat(leadership.leader()).isEqualTo("next");
   }
 
   @Test
-  void aNodeThatStepsDownWhileItHearsOfTheNextLeaderRemembersThatOne() {
-    race(leadership::serve, term -> leadership.follow("next"), "next");
-  }
-
-  /** Runs the step, again and again, while another thread steps down. */
-  private void race(Consumer<Term> before, Consumer<Term> step, String leader) {
-    AtomicInteger begun = new AtomicInteger();
-    AtomicInteger ended = new AtomicInteger();
-    CompletableFuture<Void> journal = CompletableFuture.runAsync(() -> {
-      for (int round = 1; round <= RACES; round++) {
-        spinUntil(() -> begun.get() > ended.get());
-        leadership.stepDown();
-        ended.set(round);
-      }
-    }, task -> new Thread(task, "steps down").start());
-    try {
-      for (int round = 1; round <= RACES; round++) {
-        Term term = leadership.elect();
-        before.accept(term);
-        begun.set(round);
-        for (int delay = round % 16; delay > 0; delay--) { // so that the two meet at different places
-          Thread.onSpinWait();
-        }
-        step.accept(term);
-        spinUntil(() -> ended.get() == begun.get());
-        assertThat(leadership.isElected()).as("in round %d", round).isFalse();
-        assertThat(leadership.leader()).as("in round %d", round).isEqualTo(leader);
-      }
-    } finally {
-      begun.set(RACES);
-      journal.join();
-    }
-  }
-
-  /** A thread that sleeps would wake too late to meet the other. */
-  private static void spinUntil(BooleanSupplier condition) {
-    for (int spins = 1; !condition.getAsBoolean(); spins++) {
-      if (spins % SPINS_BEFORE_YIELD == 0) {
-        Thread.yield();
-      }
-    }
+  void aHostThatHasStoppedStaysSo() {
+    onCore(() -> {
+      leadership.stop();
+      leadership.takeOver(first);
+      assertThat(leadership.serve(first)).isFalse();
+    });
+    assertThat(leadership.role()).isEqualTo(new Role.Stopped());
   }
 }

@@ -52,13 +52,13 @@ class NodeLinkTest {
   private NodeLink link(String node) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
     NodeLink link = new NodeLink(new BusTransport(vertx, node), node, other -> true, new ContextClock(context));
-    link.answer("echo", (from, arguments) -> Future.succeededFuture(Value.list(arguments)));
+    link.answer("echo", (from, arguments) -> Future.succeededFuture(Value.list(arguments.values())));
     await(link.open(call -> {
       received.add(call);
       if (call.operation().equals("absent")) {
         call.notHere(null);
       }
-    }), "the link");
+    }, (other, why) -> { }), "the link");
     return link;
   }
 

@@ -45,17 +45,6 @@ class OnceCallsTest {
   }
 
   @Test
-  void aSnapshotKnowsWhatHasHappenedThoughItIsNotAnswered() {
-    calls.call(1, "drop", 1, started::add);
-    calls.call(2, "drop", 1, started::add);
-    calls.happened(2);
-    assertThat(calls.happened("drop")).containsExactly(2L);
-    started.get(0).complete(Value.none());
-    started.get(1).complete(Value.none());
-    assertThat(calls.happened("drop")).containsExactly(1L, 2L);
-  }
-
-  @Test
   void belowTheFloorNothingRunsAndNothingIsKept() {
     calls.call(1, "create", 1, first -> first.complete(Value.none()));
     calls.call(2, "create", 2, first -> first.complete(Value.none()));

@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 public final class RandomRun {
   private static final int FAULTS = 3;
   private static final long[] LEASES_MS = {60_000, 60_000, 2_000, 0, 0, SimulatedClient.WITHOUT_SESSION};
-  private static final int LONGEST_THOUGHT_MS = 500;
+  /** After a long one, a late copy of the call before it finds nothing that says that it was answered. */
+  private static final List<Integer> THOUGHTS_MS = List.of(10, 10, 10, 500, 500, 3_000);
+  private static final int LONGEST_CALM_MS = 500;
   private static final int LONGEST_FAULT_MS = 2_500;
   /** Outlasts the time after which hosts take each other for dead. */
   private static final int LONG_FAULT_MS = 13_000;
@@ -64,7 +66,7 @@ public final class RandomRun {
       next(client);
     }
     for (int i = 0; i < FAULTS; i++) {
-      world.run(world.random.nextInt(LONGEST_THOUGHT_MS));
+      world.run(world.random.nextInt(LONGEST_CALM_MS));
       do {
         strike(world.any(List.of(Fault.values())));
         world.run(world.random.nextInt(world.random.nextInt(12) == 0 ? LONG_FAULT_MS : LONGEST_FAULT_MS));
@@ -78,7 +80,7 @@ public final class RandomRun {
   // ---------------------------------------------------------------- clients
 
   private void next(SimulatedClient client) {
-    world.after(world.random.nextInt(world.random.nextBoolean() ? 10 : LONGEST_THOUGHT_MS), () -> {
+    world.after(world.random.nextInt(world.any(THOUGHTS_MS)), () -> {
       if (!isOver) {
         Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client));
         world.after(1_000 + world.random.nextInt(4_000), () -> { // it loses its patience, as real clients do

@@ -91,10 +91,10 @@ final class SimulatedClient {
     }
   }
 
-  /** Its process ends. */
-  void vanish() {
-    connection.close();
-    connection = null;
+  /** Cancels the call that it has made. */
+  void cancel() {
+    Connection now = connection;
+    now.at.entrance.execute(() -> now.latest.cancel());
   }
 
   /** Fails with {@code Unknown} if the call may have run and cannot be repeated. */

@@ -1,5 +1,6 @@
 package io.holdfast.simulation;
 
+import io.holdfast.host.Role;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,12 +52,18 @@ final class SimulatedCluster {
     IntStream.range(0, MACHINES).forEach(this::start);
     world.afterEachEvent(this::checkLeaders);
     hosts().forEach(host -> world.await("the start of " + host, host.ready()));
+    settle();
     world.await("the ledger", hosts[0].ask(host -> host.create(Ledger.TYPE.name(), Ledger.NAME, DictValue.of())));
   }
 
   /** A host runs calls only in a term in which it was elected. So no term has two leaders. */
   private void checkLeaders() {
-    //LEADERS
+    for (SimulatedHost host : hosts) {
+      if (host.role() instanceof Role.Leader leader) {
+        long term = leader.term().number();
+        world.require(consensus.electedIn(term) == host.log, () -> host + " leads in term " + term + ", unelected");
+      }
+    }
   }
 
   SimulatedHost start(int machine) {
@@ -89,6 +96,13 @@ final class SimulatedCluster {
 
   SimulatedHost withoutVote() {
     return hosts[VOTERS];
+  }
+
+  /** Runs until the latest leader serves, and all hosts that run follow it. */
+  void settle() {
+    world.until("all hosts follow the leader", 10_000, () -> consensus.leader() != null
+        && leader().role() instanceof Role.Leader && hosts().stream().allMatch(host -> !host.runs() || host == leader()
+            || host.role().equals(new Role.Follower(leader().nodeId))));
   }
 
   /** A client that is connected there. */

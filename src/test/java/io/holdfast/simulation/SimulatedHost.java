@@ -4,6 +4,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
+import io.holdfast.host.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -84,6 +85,11 @@ final class SimulatedHost {
 
   Host host() {
     return host;
+  }
+
+  /** Null before it starts. */
+  Role role() {
+    return host == null ? null : host.role().orElseThrow();
   }
 
   Future<Host> ready() {

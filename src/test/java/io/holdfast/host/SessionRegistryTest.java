@@ -9,8 +9,8 @@ import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class KeptSessionsTest {
-  private final KeptSessions kept = new KeptSessions();
+class SessionRegistryTest {
+  private final SessionRegistry kept = new SessionRegistry();
 
   private static SessionOpened session(String id) {
     return new SessionOpened(id, new byte[] {1}, 1_000, "");
@@ -26,9 +26,9 @@ class KeptSessionsTest {
     SessionOpened b = session("b");
     kept.opened(b);
     kept.opened(a);
-    kept.dropped(new CallNumber("b", 9));
-    kept.dropped(new CallNumber("b", 7));
-    kept.dropped(new CallNumber("without a lease", 3));
+    kept.dropped(new CallNumber("b", 9), 0);
+    kept.dropped(new CallNumber("b", 7), 0);
+    kept.dropped(new CallNumber("without a lease", 3), 0);
     assertThat(kept.drops("b")).containsExactly(7L, 9L);
     assertThat(kept.drops("a")).isEmpty();
     assertThat(kept.records()).containsExactly(a, b, new KeptDrop(new CallNumber("b", 7)),
@@ -38,7 +38,7 @@ class KeptSessionsTest {
   @Test
   void anEndedSessionLeavesNothing() {
     kept.opened(session("a"));
-    kept.dropped(new CallNumber("a", 9));
+    kept.dropped(new CallNumber("a", 9), 0);
     kept.progress(List.of(progress("a", 5)));
     kept.ended("a");
     assertThat(kept.all()).isEmpty();
@@ -65,8 +65,13 @@ class KeptSessionsTest {
     kept.opened(session("with a lease"));
     kept.progress(List.of(progress("with a lease", 2), progress("without", 3)));
     assertThat(kept.known()).containsExactly("without");
-    kept.clear();
-    assertThat(kept.known()).isEmpty();
-    assertThat(kept.all()).isEmpty();
+  }
+
+  @Test
+  void aCallThatDroppedAnObjectIsForgottenWhenItsSessionHasTheAnswer() {
+    kept.dropped(new CallNumber("a", 3), 0);
+    kept.dropped(new CallNumber("a", 5), 0);
+    kept.dropped(new CallNumber("a", 9), 5);
+    assertThat(kept.drops("a")).containsExactly(5L, 9L);
   }
 }

@@ -2,25 +2,40 @@ package io.holdfast.host;
 
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.Caller;
+import io.holdfast.wire.LruMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 
-/** What a journal says about sessions, until {@link SessionTable#serve} makes sessions of it. Thread-safe. */
-final class KeptSessions {
+/**
+ * What the log says about sessions. A follower fills it from the records that it replays, and goes on with the same
+ * one when it is elected: a leader tells it each record that it appends. So snapshots come from here on both.
+ * Thread-safe.
+ */
+final class SessionRegistry {
+  private static final int MOST_ENDED = 10_000;
+
   private final Map<String, SessionOpened> opened = new ConcurrentHashMap<>();
-  private final Map<String, Set<Long>> drops = new ConcurrentHashMap<>(); // calls that dropped an object
+  private final Map<String, SortedSet<Long>> drops = new ConcurrentHashMap<>(); // calls that dropped objects
   private final Map<String, Long> floors = new ConcurrentHashMap<>(); // of all sessions, also of those without a lease
-  private final EndedSessions ended = new EndedSessions(); // an object that forgets one still names it in a turn
+  /**
+   * The latest sessions that have ended. A host that was cut off does not know it, and may still have their calls. If
+   * such a session came back, a call that has run would run again, because its answer is forgotten.
+   */
+  private final Map<String, Boolean> ended = Collections.synchronizedMap(new LruMap<>(MOST_ENDED));
 
   void opened(SessionOpened session) {
     opened.put(session.session(), session);
@@ -30,21 +45,25 @@ final class KeptSessions {
     opened.remove(id);
     drops.remove(id);
     floors.remove(id);
-    ended.add(id);
+    ended.put(id, true);
   }
 
-  EndedSessions ended() {
-    return ended;
+  boolean hasEnded(String id) {
+    return ended.containsKey(id);
   }
 
-  void dropped(CallNumber caller) {
-    drops.computeIfAbsent(caller.session(), first -> new ConcurrentSkipListSet<>()).add(caller.callId());
+  /** @param floor the session has the answers of all calls below this number */
+  void dropped(CallNumber caller, long floor) {
+    SortedSet<Long> calls = drops.computeIfAbsent(caller.session(), first -> new ConcurrentSkipListSet<>());
+    calls.headSet(floor).clear();
+    calls.add(caller.callId());
   }
 
   /** The sessions had the answers of all their calls below these numbers. */
   void progress(List<Progress> progress) {
     for (Progress one : progress) {
-      if (!ended.has(one.session()) && !one.session().equals(Caller.OF_MESSAGES)) {
+      // An object that forgets a session still names it in a turn.
+      if (!hasEnded(one.session()) && !one.session().equals(Caller.OF_MESSAGES)) {
         floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
       }
     }
@@ -52,6 +71,11 @@ final class KeptSessions {
 
   Iterable<SessionOpened> all() {
     return opened.values();
+  }
+
+  /** Whether the session has a lease, and has not ended. */
+  boolean has(String id) {
+    return opened.containsKey(id);
   }
 
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
@@ -69,7 +93,7 @@ final class KeptSessions {
   }
 
   Set<Long> drops(String id) {
-    return drops.getOrDefault(id, Set.of());
+    return drops.getOrDefault(id, Collections.emptySortedSet());
   }
 
   /** The records for a snapshot or an export: the sessions, then those of their calls that dropped objects. */
@@ -83,10 +107,8 @@ final class KeptSessions {
     return records;
   }
 
-  void clear() {
-    opened.clear();
-    drops.clear();
-    floors.clear();
-    ended.clear();
+  /** The records of the sessions that have ended, the earliest first. */
+  List<SessionEnded> ends() {
+    return Stream.of(ended.keySet().toArray(new String[0])).map(SessionEnded::new).toList();
   }
 }

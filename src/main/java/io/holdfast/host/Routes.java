@@ -1,0 +1,18 @@
+package io.holdfast.host;
+
+import io.holdfast.model.Call;
+
+/** The router, as the parts see it that it uses itself. Thread-safe. */
+interface Routes {
+  /** Sends a call of trusted code to the place where it runs, at any node. */
+  void call(Call call);
+
+  /** Runs a call of another node. Returns false if its object is not here; the call is not answered then. */
+  boolean callHere(Call call);
+
+  /** Whether the host has begun to take calls. */
+  boolean isOpen();
+
+  /** Whether it has stopped to. */
+  boolean isClosed();
+}
