@@ -93,4 +93,15 @@ final class ActorCell {
     }
     return null;
   }
+
+  /** Not its address, so that sets have the same order in each run of a simulation. */
+  @Override
+  public int hashCode() {
+    return Long.hashCode(incarnation);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
 }

@@ -179,6 +179,11 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   @Override
+  public void beforeRecord() {
+    store();
+  }
+
+  @Override
   public ReplyContext replyContext() {
     return loop.replies();
   }

@@ -104,8 +104,9 @@ final class Forwarder {
   <T> Future<T> inAnyTerm(Supplier<Future<T>> attempt) {
     Term term = leadership.keeping();
     return attempt.get().recover(first -> term == null || !endedWith(term, first) ? Future.failedFuture(first)
-        : inAnyTerm(attempt).recover(next ->
-            Future.failedFuture(first instanceof Unknown && next != NodeLink.ELSEWHERE ? first : next)));
+        : inAnyTerm(attempt).recover(next -> Future.failedFuture(
+            !(first instanceof Unknown && next instanceof Unavailable) ? next
+                : next == NodeLink.ELSEWHERE ? NodeLink.DEPOSED : first)));
   }
 
   private static boolean endedWith(Term term, Throwable failure) {

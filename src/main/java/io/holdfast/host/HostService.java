@@ -142,6 +142,8 @@ final class HostService implements HostOperations {
     future.onSuccess(result -> call.succeed(operation.resultValue(result))).onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
         remote.notHere(null); // the caller asks the next owner
+      } else if (e == NodeLink.DEPOSED && call instanceof NodeCall remote) {
+        remote.moved(true);
       } else {
         call.fail(Call.errorOf(e));
       }

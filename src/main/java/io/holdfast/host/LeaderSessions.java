@@ -182,6 +182,17 @@ final class LeaderSessions {
       return !areThere() ? Future.succeededFuture(false) : link.ask(node, SessionMessages.SETTLE_HERE,
           Value.of(session), Value.of(operation), Value.list(calls)).map(Value::truth);
     }
+
+    /** Not its address, so that sets have the same order in each run of a simulation. */
+    @Override
+    public int hashCode() {
+      return node.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
   }
 
   private SessionLedger.Member objectsOf(String node) {

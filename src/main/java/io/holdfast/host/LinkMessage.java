@@ -79,6 +79,8 @@ final class LinkMessage {
   boolean mayHaveRun;
   /** Of a call: {@link Call#confirms}. Of a result: {@link Call#isToConfirm}. */
   boolean confirms;
+  /** Of a call: {@link Call#mayHaveCopies}. */
+  boolean isCopy;
 
   private LinkMessage() {
   }
@@ -100,6 +102,9 @@ final class LinkMessage {
     FrameOutput out = field(confirms(begin(CALL, id), made.confirms()), "object").text(call.target().name());
     if (call.caller().session() != null) {
       field(out, "session").text(call.caller().session());
+    }
+    if (made.mayHaveCopies()) {
+      field(out, "copy").value(Value.of(true));
     }
     if (call.origin() != null) {
       field(out, "origin").value(write(call.origin()));
@@ -210,6 +215,7 @@ final class LinkMessage {
         case "at" -> at = in.getText();
         case "of" -> unknown = in.getText();
         case "confirms" -> confirms = in.getBooleanValue();
+        case "copy" -> isCopy = in.getBooleanValue();
         case "ran" -> mayHaveRun = in.getBooleanValue();
         case "session" -> fields.session = in.getText();
         case "origin" -> fields.origin = origin((ListValue) ValueJson.read(in));

@@ -42,6 +42,9 @@ final class NodeLink {
   /** The answer to a question that only the owner of the cluster's objects can answer. The caller asks the next one. */
   static final HoldfastException ELSEWHERE = new Unavailable("this node does not own the objects of the cluster");
 
+  /** The same, of a node that has begun to run the call as the leader. */
+  static final HoldfastException DEPOSED = new Unknown("the call may have run: this node no longer owns the objects");
+
   /** What one node's machinery can ask another's. */
   interface Topic {
     /** @param from the node that asks */

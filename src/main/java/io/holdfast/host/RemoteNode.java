@@ -266,6 +266,9 @@ final class RemoteNode {
   /** A call of the other node, which is under way here until it is answered. */
   NodeCall newCall(LinkMessage message) {
     NodeCall call = new NodeCall(this, message.id, message.call, message.confirms);
+    if (message.isCopy) {
+      call.mayBeCopy();
+    }
     incoming.put(message.id, call);
     return call;
   }

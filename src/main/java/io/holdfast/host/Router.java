@@ -106,6 +106,7 @@ public final class Router implements Routes {
 
   /** @param service runs the host's own operations for this caller */
   void call(Call call, HostOperations service) {
+    sessions.enters(call);
     if (closed || !opened) { // before it is open, the journal may still bring the object back
       call.fail(new Unavailable(call + " did not run: this host " + (closed ? "has stopped, or is stopping"
           : "is starting; try again in a moment")));

@@ -64,6 +64,7 @@ public final class Session {
   private final Future<Void> kept;
   private volatile boolean hasHadMembers;
   private volatile boolean ended;
+  private volatile boolean hasOneWay;
   private volatile boolean away; // known to have no connection anywhere
   private volatile long floor;
   private volatile ClientInfo client;
@@ -89,6 +90,7 @@ public final class Session {
     openedMs = nowMs;
     lastCallMs = nowMs;
     this.attachment = attachment;
+    hasOneWay = attachment != null && attachment.isConnection();
     this.kept = kept;
   }
 
@@ -99,6 +101,11 @@ public final class Session {
     session.adopted = true;
     session.hasHadMembers = true; // else nobody would need to know it here
     return session;
+  }
+
+  /** Whether all its calls so far have come over one connection, and so in their order. */
+  boolean hasOneWay() {
+    return hasOneWay;
   }
 
   boolean isAdopted() {
@@ -328,6 +335,7 @@ public final class Session {
   synchronized Attachment attach(Attachment next) {
     Attachment before = attachment;
     attachment = next;
+    hasOneWay = false;
     if (lease != null) {
       lease.stop();
       lease = null;

@@ -486,6 +486,16 @@ public final class SessionTable implements SessionLedger {
     return ended;
   }
 
+  /** The call enters a cluster here. Another node may still hold a copy that its client has sent there before. */
+  void enters(Call call) {
+    if (cluster != null && call.caller().repeatable() && !isOfMessages(call.caller().session())) {
+      Session session = sessions.get(call.caller().session());
+      if (session == null || !session.hasOneWay()) {
+        call.mayBeCopy();
+      }
+    }
+  }
+
   @Override
   public void admit(Call call, Runnable next) {
     SessionLeader others = cluster;

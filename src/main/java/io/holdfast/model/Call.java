@@ -33,6 +33,7 @@ public abstract class Call {
   private boolean answered;
   private boolean madeFacts;
   private volatile boolean doubtful;
+  private volatile boolean copied;
   private Runnable cancel; // guarded by this, as is cancelled
   private boolean cancelled;
   private volatile boolean toConfirm;
@@ -140,6 +141,19 @@ public abstract class Call {
   /** Whether the call is sent again. */
   public final boolean isDoubtful() {
     return doubtful;
+  }
+
+  /** The caller may have sent the call before, by another way. */
+  public final void mayBeCopy() {
+    copied = true;
+  }
+
+  /**
+   * Whether another copy of the call may still be on its way. Then its answer is kept even if it changes nothing: the
+   * other copy would meet another state, and change that after the caller has had this answer.
+   */
+  public boolean mayHaveCopies() {
+    return copied || doubtful;
   }
 
   private static boolean saysNothingOfEarlier(HoldfastException refusal) {

@@ -29,6 +29,11 @@ public class PromisedCall extends Call {
       }
 
       @Override
+      public boolean mayHaveCopies() {
+        return super.mayHaveCopies() || original.mayHaveCopies();
+      }
+
+      @Override
       public boolean confirms() {
         return original.confirms();
       }

@@ -155,6 +155,11 @@ public final class JointTurn extends JoinCall {
   }
 
   @Override
+  public boolean mayHaveCopies() {
+    return original.mayHaveCopies();
+  }
+
+  @Override
   public boolean confirms() {
     return original.confirms();
   }

@@ -71,4 +71,9 @@ public interface ObjectEnvironment {
 
   /** Takes the object out of its host; completes when its name is free again. */
   Future<Void> drop();
+
+  /** The turn will have a record, though it has made no fact. The journal may not know the object yet. */
+  default void beforeRecord() {
+    // it has known most objects since their creation
+  }
 }

@@ -642,4 +642,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
       end(new ObjectGone("the object '" + live.name + "' " + why + "; ask for the name again to get a new one"));
     }
   }
+
+  /** Not its address, so that sets have the same order in each run of a simulation. */
+  @Override
+  public int hashCode() {
+    return Long.hashCode(incarnation());
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
 }

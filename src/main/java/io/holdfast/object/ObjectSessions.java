@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
@@ -11,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.OperationModel;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,14 +111,27 @@ final class ObjectSessions {
    * @return whether it does
    */
   boolean keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed, boolean toConfirm) {
-    if (call.madeFacts() && call.caller().repeatable()) {
+    if (call.caller().repeatable() && (call.madeFacts() || stopsItsCopies(call, failure))) {
       ObjectSession session = find(call.caller().session());
       if (session != null && !session.isRead(call.caller().callId())) {
+        if (!call.madeFacts()) {
+          live.host.beforeRecord();
+        }
         session.keep(call, result, failure, removed, toConfirm);
         return true;
       }
     }
     return false;
+  }
+
+  /** See {@link Call#mayHaveCopies}. A call that was only refused, or whose connection broke, may be made again. */
+  private boolean stopsItsCopies(Call call, HoldfastException failure) {
+    if (!call.mayHaveCopies() || failure instanceof Cancelled || failure instanceof Unavailable || live.hasEnded()) {
+      return false;
+    }
+    OperationModel operation = ObjectOperations.MODEL.find(call.operation());
+    operation = operation == null ? live.type.model().find(call.operation()) : operation;
+    return operation == null || !operation.reads(); // a batch has no model
   }
 
   /** Puts back what a call removed, if its answer is still kept. @return whether the object has everything again */

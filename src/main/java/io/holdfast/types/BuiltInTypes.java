@@ -6,11 +6,20 @@ import java.util.List;
 
 /** The table of the built-in types: a type is added here, beside its declaration and its class, and nowhere else. */
 public final class BuiltInTypes {
+  private static volatile List<ObjectType> all; // null until it is needed: reading the declarations takes long
+
   private BuiltInTypes() {
   }
 
   /** Every built-in type, each once. */
   public static List<ObjectType> all() {
+    if (all == null) {
+      all = read();
+    }
+    return all;
+  }
+
+  private static List<ObjectType> read() {
     return List.of(
         ObjectType.of(ArrayObject.class),
         ObjectType.of(BarrierObject.class),
