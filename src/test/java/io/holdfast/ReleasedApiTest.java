@@ -6,7 +6,6 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.AccessModifier;
-import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that were compiled against the API of a released version link against this one. */
 class ReleasedApiTest {
+  private static final String INTERNAL = "org.jetbrains.annotations.ApiStatus$Internal"; // a nested class may have it
   private static final Pattern OWN_CLASS = Pattern.compile("io\\.holdfast\\.[\\w.]+");
 
   static Stream<File> released() {
@@ -43,7 +43,7 @@ class ReleasedApiTest {
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiClass> api = new JarArchiveComparator(options)
         .compare(new JApiCmpArchive(released, "released"), new JApiCmpArchive(present, "present")).stream()
-        .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW).toList();
+        .filter(type -> type.getOldClass().filter(old -> !old.hasAnnotation(INTERNAL)).isPresent()).toList();
     Set<String> names = api.stream().map(JApiClass::getFullyQualifiedName).collect(Collectors.toSet());
     assertThat(names).contains("io.holdfast.client.SharedObjects");
 

@@ -114,12 +114,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private volatile RaftServer server; // null before the start
   private volatile int port; // 0 until others can connect
 
-  ClusterJournal(JournalOptions options, Surroundings surroundings, String host, ClusterIdentity identity,
+  ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
       JournalDirectory directory) {
     this.options = new JournalOptions(options);
     this.surroundings = surroundings;
     this.host = host;
-    transport = new VoterTransport(host, identity, guard, VoterAddresses::of);
+    transport = new VoterTransport(new InetSocketAddress(host, port), identity, guard, VoterAddresses::of);
     lock = directory.lock();
     file = directory.file();
     files = new LogFiles(options.getDirectory());
@@ -131,17 +131,28 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     room = new DiskRoom(surroundings.room(), System::nanoTime, options.getReserveBytes());
   }
 
+  /** As {@link #open(JournalOptions, Surroundings, String, int, ClusterIdentity)}, at any free port. */
+  public static ClusterJournal open(JournalOptions options, Surroundings surroundings, String host,
+      ClusterIdentity identity) {
+    return open(options, surroundings, host, 0, identity);
+  }
+
   /**
    * Locks the directory for this process. Blocks for a moment, because it reads the disk.
    *
-   * @param host the address on which this voter listens for the others, at any free port
+   * @param host the address on which this voter listens for the others
+   * @param port 0 for any free one. If it is taken, the start fails with {@link BadJournal}
    * @throws BadJournal if the directory cannot be used, with the reason and what to do
    * @throws MissingDependency without Ratis
    */
-  public static ClusterJournal open(JournalOptions options, Surroundings surroundings, String host,
+  public static ClusterJournal open(JournalOptions options, Surroundings surroundings, String host, int port,
       ClusterIdentity identity) {
     DiskJournal.requireRatis();
-    return new ClusterJournal(options, surroundings, host, identity, JournalDirectory.open(options.getDirectory()));
+    if (port < 0 || port > 65_535) {
+      throw new IllegalArgumentException("the port of a voter is " + port + "; use 1 to 65535, or 0 for any free one");
+    }
+    return new ClusterJournal(options, surroundings, host, port, identity,
+        JournalDirectory.open(options.getDirectory()));
   }
 
   // ---------------------------------------------------------------- start

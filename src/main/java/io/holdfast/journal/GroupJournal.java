@@ -10,7 +10,7 @@ import io.holdfast.wire.ClusterIdentity;
 @Deprecated
 public final class GroupJournal extends ClusterJournal {
   private GroupJournal(JournalOptions options, RaftJournal.Surroundings own, String host, ClusterIdentity identity) {
-    super(options, new DiskJournal.Surroundings(own.wallClock(), own.room(), own.burst(), own.progress()), host,
+    super(options, new DiskJournal.Surroundings(own.wallClock(), own.room(), own.burst(), own.progress()), host, 0,
         identity, JournalDirectory.open(options.getDirectory()));
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -71,14 +72,18 @@ class ClusterJournalTest {
     private volatile long believedRoom = -1; // what it takes for the room on its disk; negative for the truth
 
     Voter(Path disk) {
+      this(disk, 0);
+    }
+
+    Voter(Path disk, int port) {
       this.disk = disk;
       JournalOptions options = new JournalOptions(disk.resolve("journal")).setReserveBytes(1_000)
           .setSnapshotBytes(snapshotBytes);
       journal = ClusterJournal.open(options, new DiskJournal.Surroundings(
           System::currentTimeMillis, () -> believedRoom < 0 ? disk.toFile().getUsableSpace() : believedRoom,
-          Runnable::run, progress -> { }), "127.0.0.1", identity);
-      await(journal.start(replica), "a start");
+          Runnable::run, progress -> { }), "127.0.0.1", port, identity);
       voters.add(this);
+      await(journal.start(replica), "a start");
     }
 
     boolean owns() {
@@ -195,6 +200,28 @@ class ClusterJournalTest {
     await("a complete copy", () -> !voter.owns() && voter.diary().size() == said);
     assertThat(voter.diary()).isEqualTo(IntStream.rangeClosed(1, (int) said).mapToObj(i -> "w".repeat(1_000) + i)
         .toList());
+  }
+
+  @Test
+  void aVoterListensAtItsPortAgainThoughItsConnectionsLinger() throws Exception {
+    start(3);
+    Voter away = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    voters.remove(away);
+    await(away.journal.close(), "the end of a voter");
+    Voter back = new Voter(away.disk, away.journal.port());
+    assertThat(back.journal.port()).isEqualTo(away.journal.port());
+    say(1);
+    awaitCopy(back);
+  }
+
+  @Test
+  void aVoterSaysThatItsPortIsTakenOrDoesNotExist() throws Exception {
+    start(1);
+    int taken = owner().journal.port();
+    assertThatThrownBy(() -> new Voter(directory.resolve("second"), taken)).cause().cause()
+        .isInstanceOf(BadJournal.class).hasMessageContaining("127.0.0.1:" + taken)
+        .hasMessageContaining("stop the program that uses the port");
+    assertThatThrownBy(() -> new Voter(directory.resolve("third"), 65_536)).hasMessageContaining("use 1 to 65535");
   }
 
   @Test

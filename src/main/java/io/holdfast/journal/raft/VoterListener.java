@@ -1,10 +1,12 @@
 package io.holdfast.journal.raft;
 
+import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.journal.raft.VoterConnection.VoterFrame;
 import io.holdfast.journal.write.JournalThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -36,16 +38,29 @@ final class VoterListener {
   private final LongSupplier nanos;
   private final Responder responder;
   private final ServerSocketChannel socket;
+  private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
   private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
 
-  /** Listens at any free port of this address. */
-  VoterListener(String host, SSLContext tls, LongSupplier nanos, Responder responder) throws IOException {
+  /**
+   * @param address with port 0 for any free one
+   * @throws BadJournal if the port is taken
+   */
+  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Responder responder)
+      throws IOException {
     this.tls = tls;
     this.nanos = nanos;
     this.responder = responder;
-    socket = ServerSocketChannel.open().bind(new InetSocketAddress(host, 0), MOST_CONNECTIONS * 2);
-    JournalThreads.named("voter-accept").newThread(this::accept).start();
+    socket = ServerSocketChannel.open();
+    try { // the connections of a killed process linger for a minute
+      socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, MOST_CONNECTIONS * 2);
+    } catch (IOException e) {
+      socket.close();
+      throw new BadJournal("this host cannot listen for the other voters at " + address.getHostString() + ":"
+          + address.getPort() + " (" + e.getMessage() + "); stop the program that uses the port, or choose another "
+          + "address", e);
+    }
+    acceptor.start();
   }
 
   InetSocketAddress address() {
@@ -63,7 +78,7 @@ final class VoterListener {
         connections.add(next);
         JournalThreads.named("voter-answer").newThread(() -> serve(next)).start();
       } catch (IOException closedOrOutOfFiles) {
-        LockSupport.parkNanos(ACCEPT_AGAIN_NS);
+        LockSupport.parkNanos(socket.isOpen() ? ACCEPT_AGAIN_NS : 0);
       }
     }
   }
@@ -118,6 +133,11 @@ final class VoterListener {
 
   void close() throws IOException {
     socket.close();
+    try {
+      acceptor.join(); // until then the port is taken
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     connections.forEach(this::end);
   }
 }

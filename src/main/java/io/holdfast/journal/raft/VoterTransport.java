@@ -63,7 +63,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     }
   }
 
-  private final String host;
+  private final InetSocketAddress address;
   private final SSLContext tls;
   private final VoteGuard guard;
   private final Function<String, InetSocketAddress> addresses;
@@ -74,12 +74,12 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private volatile VoterListener listener; // null before the start
 
   /**
-   * @param host the address on which this voter listens, at any free port
+   * @param address where this voter listens; with port 0 at any free one
    * @param addresses where the voter with an id listens now; null if that is not known
    */
-  public VoterTransport(String host, ClusterIdentity identity, VoteGuard guard,
+  public VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard,
       Function<String, InetSocketAddress> addresses) {
-    this.host = host;
+    this.address = address;
     this.guard = guard;
     this.addresses = addresses;
     tls = identity.sslContext();
@@ -112,7 +112,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void start() throws IOException {
-    listener = new VoterListener(host, tls, System::nanoTime, this::answer);
+    listener = new VoterListener(address, tls, System::nanoTime, this::answer);
     watchdog.scheduleWithFixedDelay(() -> clients.values().forEach(VoterClient::endSilent), WATCH_EVERY_MS,
         WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
   }

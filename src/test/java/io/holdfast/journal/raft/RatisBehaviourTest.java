@@ -66,8 +66,8 @@ class RatisBehaviourTest {
     void start(long quietMs) throws IOException {
       VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
           .getFlushIndex()));
-      server = VoterSettings.voter(id, directory.resolve(id), new VoterTransport("127.0.0.1", IDENTITY, guard,
-          other -> silent ? null : VoterAddresses.of(other)), any -> new State());
+      server = VoterSettings.voter(id, directory.resolve(id), new VoterTransport(new InetSocketAddress("127.0.0.1", 0),
+          IDENTITY, guard, other -> silent ? null : VoterAddresses.of(other)), any -> new State());
       server.start();
       VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
           .getPort()));

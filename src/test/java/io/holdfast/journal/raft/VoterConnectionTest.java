@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ class VoterConnectionTest {
 
   @BeforeEach
   void listen() throws IOException {
-    listener = new VoterListener("127.0.0.1", OURS, nanos::get, request -> {
+    listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0), OURS, nanos::get, request -> {
       requests.incrementAndGet();
       return disk.get().thenApply(written -> BytesValue.of(ByteString.copyFrom(request.body())));
     });
