@@ -53,7 +53,8 @@ spec:
     matchLabels:
       app: holdfast
 ---
-# Hosts reach each other at all ports, clients only at two, and Prometheus at that of HTTP.
+# Hosts reach each other at the three ports of the cluster, clients at two others, and Prometheus at that of HTTP.
+# Hosts of version 0.2 listen at any ports: when you upgrade from it, apply this policy last.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -68,6 +69,10 @@ spec:
         - podSelector:
             matchLabels:
               app: holdfast
+      ports:
+        - port: 7880
+        - port: 8210
+        - port: 8540
     - ports:
         - port: 7870
         - port: 7871
@@ -133,6 +138,10 @@ spec:
               containerPort: 7872
             - name: cluster
               containerPort: 7880
+            - name: event-bus
+              containerPort: 8210
+            - name: log
+              containerPort: 8540
           startupProbe: # HTTP opens when the host has looked for the others; it does not wait for them
             httpGet:
               path: /health/live

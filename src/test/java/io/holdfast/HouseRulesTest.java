@@ -72,7 +72,7 @@ class HouseRulesTest {
   @Test
   void testsThatStartAClusterSaySo() throws IOException {
     Pattern starts = Pattern.compile("new (LocalCluster|ClusterOfHosts|ThreeHosts)\\(|\\.buildClustered\\("
-        + "|await\\(Cluster\\.join\\(");
+        + "|await\\(Cluster\\.join\\(|HostNetwork\\.open\\(");
     List<Path> silent = new ArrayList<>();
     for (Path file : sources()) {
       String text = file.toString().matches(".*(Test|IT)\\.java") ? Files.readString(file) : "";

@@ -1,13 +1,19 @@
 package io.holdfast.cli;
 
+import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.FormerHosts;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.slf4j.LoggerFactory;
 
 /** The cluster of {@code holdfast serve}, as the settings describe it. */
 final class ClusterSettings {
@@ -17,6 +23,7 @@ final class ClusterSettings {
   private final Endpoint address;
   private final boolean former; // see FormerCluster
   private final ClusterOptions options;
+  private final List<String> warnings = new ArrayList<>();
 
   private ClusterSettings(Settings settings, Terminal terminal) {
     this.settings = settings;
@@ -37,6 +44,8 @@ final class ClusterSettings {
     for (String seed : settings.texts(Setting.CLUSTER_JOIN)) {
       options.addSeed(Endpoint.connecting(seed, settings.source(Setting.CLUSTER_JOIN)).toString());
     }
+    setPort(Setting.CLUSTER_EVENT_BUS_PORT, options::setEventBusPort);
+    setPort(Setting.CLUSTER_LOG_PORT, options::setLogPort);
     String file = settings.text(Setting.CLUSTER_CONFIG);
     if (file != null) {
       options.setFile(ClusterFile.requireXml(terminal.resolve(file), file, settings.source(Setting.CLUSTER_CONFIG)));
@@ -49,12 +58,35 @@ final class ClusterSettings {
       return Optional.of(new ClusterSettings(settings, terminal));
     }
     for (Setting other : List.of(Setting.CLUSTER_JOIN, Setting.CLUSTER_EXPECT, Setting.CLUSTER_SECRET,
-        Setting.CLUSTER_CONFIG)) {
+        Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT, Setting.CLUSTER_LOG_PORT)) {
       if (!Objects.equals(settings.value(other), other.absent())) {
         throw new UsageException(settings.source(other) + ": " + NEEDS_CLUSTER);
       }
     }
     return Optional.empty();
+  }
+
+  private void setPort(Setting setting, IntConsumer setter) {
+    if (settings.value(setting) instanceof Long port) {
+      if (port < 0 || port > 65_535) {
+        throw UsageException.of(settings.source(setting), port, "use a port from 0 (any free port) to 65535");
+      }
+      setter.accept(port.intValue());
+    }
+  }
+
+  /** The port of this host's log; 0 for any free one. */
+  int logPort() {
+    try {
+      return ClusterPorts.LOG.choose(options, warnings::add);
+    } catch (PortTaken taken) {
+      throw new UsageException(settings.source(Setting.CLUSTER_LOG_PORT) + ": " + taken.getMessage());
+    }
+  }
+
+  /** Says if the log has not got its port. Not before the host has joined: one started twice has a better error. */
+  void warn() {
+    warnings.forEach(LoggerFactory.getLogger(Cluster.class)::warn);
   }
 
   private byte[] secret(Terminal terminal) {

@@ -94,6 +94,14 @@ final class ServeCommand implements CliCommand {
       description = "Be a host of a cluster, at this address. Needs --cluster-secret-file. docs/cluster.md shows how.")
   private String cluster;
 
+  @Option(names = "--cluster-event-bus-port", paramLabel = "PORT",
+      description = "Take calls of other hosts at this port (default: that of --cluster plus 330).")
+  private Long clusterEventBusPort;
+
+  @Option(names = "--cluster-log-port", paramLabel = "PORT",
+      description = "Replicate the log at this port (default: that of --cluster plus 660).")
+  private Long clusterLogPort;
+
   @Option(names = "--join", paramLabel = "HOST:PORT", split = ",",
       description = "Some hosts of the cluster; this one may be among them.")
   private List<String> join;
@@ -190,6 +198,8 @@ final class ServeCommand implements CliCommand {
     if (clusterHost != null) {
       settings.formerClusterHost(clusterHost);
     }
+    settings.override(Setting.CLUSTER_EVENT_BUS_PORT, clusterEventBusPort, "--cluster-event-bus-port");
+    settings.override(Setting.CLUSTER_LOG_PORT, clusterLogPort, "--cluster-log-port");
     settings.override(Setting.CLUSTER_JOIN, join, "--join");
     settings.override(Setting.CLUSTER_EXPECT, expect, "--expect");
     settings.override(Setting.CLUSTER_NAME, clusterName, "--cluster-name");

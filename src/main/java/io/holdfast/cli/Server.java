@@ -11,6 +11,7 @@ import io.holdfast.host.Cluster;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.journal.BadJournal;
@@ -108,6 +109,8 @@ final class Server {
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
     cluster.ifPresent(joined -> joined.check(key, Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
+    cluster.ifPresent(joined -> Stream.of(bridgeAt, pythonAt, httpAt).flatMap(Optional::stream)
+        .forEach(entrance -> joined.options().addReservedPort(entrance.port())));
     journal = settings.flag(Setting.IN_MEMORY) || cluster.filter(ClusterSettings::hasNoJournal).isPresent()
         ? new MemoryJournal() : openJournal();
   }
@@ -119,7 +122,7 @@ final class Server {
     try {
       DiskJournal.Surroundings surroundings = DiskJournal.Surroundings.of(directory, Server::inOneBurst, this::tell);
       return cluster.isEmpty() ? DiskJournal.open(options, surroundings) : ClusterJournal.open(options, surroundings,
-          cluster.get().options().getHost(), cluster.get().options().getIdentity());
+          cluster.get().options().getHost(), cluster.get().logPort(), cluster.get().options().getIdentity());
     } catch (BadJournal bad) {
       throw new UsageException(settings.source(Setting.DATA) + ": " + bad.getMessage());
     }
@@ -228,8 +231,11 @@ final class Server {
       return Future.succeededFuture(Vertx.builder().with(options)
           .withTransport(new SpinningTransport(SPIN_NANOS, journal::isWriting)).build());
     }
-    return Cluster.join(cluster.get().options(), options).recover(failure -> Future.failedFuture(
+    Future<Vertx> joining = Cluster.join(cluster.get().options(), options).onSuccess(joined -> cluster.get().warn());
+    return joining.recover(failure -> Future.failedFuture(
         failure instanceof HoldfastException.Denied ? failure // by a cluster with another secret, name or key
+            : failure instanceof PortTaken
+            ? new UsageException(settings.source(Setting.CLUSTER_EVENT_BUS_PORT) + ": " + failure.getMessage())
             : failure instanceof IllegalArgumentException // the file of Hazelcast
             ? new UsageException(settings.source(Setting.CLUSTER_CONFIG) + ": " + failure.getMessage())
             : UsageException.unusable(settings.source(Setting.CLUSTER), settings.text(Setting.CLUSTER),

@@ -47,6 +47,10 @@ record SettingKind(String allowed, String unit, BiFunction<JsonNode, String, Obj
             && node.longValue() <= most ? (Object) node.longValue() : null);
   }
 
+  static SettingKind optionalPort() {
+    return new SettingKind("a port from 0 to 65535, or null", "", whole(0, 65_535, "").reading());
+  }
+
   static SettingKind texts() {
     return new SettingKind("a list of texts", "", (node, source) -> {
       if (!node.isArray() || node.size() > MOST_TEXTS) {

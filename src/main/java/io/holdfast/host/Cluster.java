@@ -4,6 +4,9 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.MissingDependency;
+import io.holdfast.host.hazelcast.ClusterConfig;
+import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.host.hazelcast.NodeDiscovery;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,7 +40,7 @@ public final class Cluster {
   private static final int CONNECT_TIMEOUT_MS = 3_000;
   private static final long PING_EVERY_MS = 1_000;
   /**
-   * A connection of the event bus ends when Hazelcast takes its node for dead. TCP doubles its pauses while the network
+   * A connection of the event bus ends when its node is taken for dead. TCP doubles its pauses while the network
    * is cut, so the old connection would stay silent long after that node is back.
    */
   private static final long LONGEST_SILENCE_MS = 10_000;
@@ -59,7 +62,8 @@ public final class Cluster {
    * Joining blocks a worker thread, not the caller.
    *
    * @return fails with {@code Denied} if the cluster has another secret, name or check, with {@code
-   *     IllegalArgumentException} if the Hazelcast configuration cannot be read, and with {@link MissingDependency}
+   *     IllegalArgumentException} if the Hazelcast configuration cannot be read, with {@code
+   *     IllegalStateException} if the port that was set for the event bus is taken, and with {@link MissingDependency}
    *     without {@code io.vertx:vertx-hazelcast}
    */
   public static Future<Vertx> join(ClusterOptions options, VertxOptions vertxOptions) {
@@ -71,9 +75,27 @@ public final class Cluster {
     } catch (MissingDependency | IllegalArgumentException e) {
       return Future.failedFuture(e);
     }
+    ClusterMembers.describe(config, options);
     secure(vertxOptions, options);
-    return join(config, vertxOptions, MOST_ATTEMPTS).map(vertx -> vertx.exceptionHandler(Cluster::unhandled))
-        .compose(Cluster::leaveIfRefused);
+    ClusterOptions own = new ClusterOptions(options);
+    EventBusOptions bus = vertxOptions.getEventBusOptions();
+    int ofApplication = bus.getPort();
+    if (ofApplication != 0 && own.getEventBusPort().isEmpty()) {
+      own.setEventBusPort(ofApplication);
+    }
+    // Joining takes seconds. A port that was chosen before could be taken by then.
+    Runnable choosePort = () -> bus.setPort(ClusterPorts.EVENT_BUS.choose(own, log::warn));
+    return join(config, vertxOptions, choosePort, MOST_ATTEMPTS).andThen(done -> bus.setPort(ofApplication))
+        .map(vertx -> vertx.exceptionHandler(Cluster::unhandled)).compose(Cluster::leaveIfRefused);
+  }
+
+  /**
+   * The port to open a {@code ClusterJournal} with, as {@link ClusterOptions#setLogPort} describes it. Blocks.
+   *
+   * @throws IllegalStateException if the port that was set is taken
+   */
+  public static int logPort(ClusterOptions options) {
+    return ClusterPorts.LOG.choose(options, log::warn);
   }
 
   /** Vert.x 5.2 tells the sender that a message for a lost node was not written, and then throws by mistake. */
@@ -93,15 +115,16 @@ public final class Cluster {
   }
 
   /** Members refuse a new one while the halves of a cluster that was cut in two come together again. */
-  private static Future<Vertx> join(Config config, VertxOptions options, int attempts) {
-    return Vertx.builder().with(options).withClusterManager(new HazelcastClusterManager(config)).buildClustered()
+  private static Future<Vertx> join(Config config, VertxOptions options, Runnable choosePort, int attempts) {
+    return Vertx.builder().with(options)
+        .withClusterManager(new NodeDiscovery(config, NodeDiscovery.MOST_NODES, choosePort)).buildClustered()
         .recover(failure -> {
           if (attempts == 1 || !NOT_NOW.equals(failure.getMessage())) {
             return Future.failedFuture(failure);
           }
           Promise<Vertx> joined = Promise.promise();
           CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(() ->
-              join(config, options, attempts - 1).onComplete(joined));
+              join(config, options, choosePort, attempts - 1).onComplete(joined));
           return joined.future();
         });
   }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How a program joins a cluster.
@@ -27,6 +29,9 @@ public final class ClusterOptions {
   private final ClusterIdentity identity;
   private final List<String> seeds = new ArrayList<>();
   private final Map<String, String> checks = new TreeMap<>();
+  private final List<Integer> reservedPorts = new ArrayList<>();
+  private OptionalInt eventBusPort = OptionalInt.empty();
+  private OptionalInt logPort = OptionalInt.empty();
   private String name = DEFAULT_NAME;
   private Path file;
 
@@ -34,7 +39,7 @@ public final class ClusterOptions {
    * Options for a node that others connect to at this address.
    *
    * @param host an address of this machine, such as 127.0.0.1
-   * @param port where nodes find each other; 0 for any free port. The event bus listens at another free port
+   * @param port where nodes find each other; 0 for any free port. Those of the event bus and the log follow from it
    * @param secret proves that this node belongs to the cluster; at least 16 bytes, the same at every node. White
    *     space around a line of text is no part of it
    */
@@ -60,6 +65,9 @@ public final class ClusterOptions {
     identity = other.identity;
     seeds.addAll(other.seeds);
     checks.putAll(other.checks);
+    reservedPorts.addAll(other.reservedPorts);
+    eventBusPort = other.eventBusPort;
+    logPort = other.logPort;
     name = other.name;
     file = other.file;
   }
@@ -70,6 +78,48 @@ public final class ClusterOptions {
 
   public int getPort() {
     return port;
+  }
+
+  public OptionalInt getEventBusPort() {
+    return eventBusPort;
+  }
+
+  /**
+   * Sets the port of the event bus; 0 for any free port. By default it is this node's port plus 330. If that is taken,
+   * or this node's port is 0, it is any free port.
+   */
+  public ClusterOptions setEventBusPort(int port) {
+    eventBusPort = checked(port);
+    return this;
+  }
+
+  public OptionalInt getLogPort() {
+    return logPort;
+  }
+
+  /** The same for the log of a voter, by default at this node's port plus 660. See {@link Cluster#logPort}. */
+  public ClusterOptions setLogPort(int port) {
+    logPort = checked(port);
+    return this;
+  }
+
+  private static OptionalInt checked(int port) {
+    if (port < 0 || port > 65_535) {
+      throw new IllegalArgumentException(port + " is no port; use 1 to 65535, or 0 for any free port");
+    }
+    return OptionalInt.of(port);
+  }
+
+  @ApiStatus.Internal
+  public List<Integer> getReservedPorts() {
+    return List.copyOf(reservedPorts);
+  }
+
+  /** Keeps the event bus and the log away from a port that this program opens later. */
+  @ApiStatus.Internal
+  public ClusterOptions addReservedPort(int port) {
+    reservedPorts.add(port);
+    return this;
   }
 
   public ClusterIdentity getIdentity() {

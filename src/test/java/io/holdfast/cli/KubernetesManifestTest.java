@@ -6,6 +6,7 @@ import static io.holdfast.cli.KubernetesManifest.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.host.hazelcast.ClusterPorts;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,14 @@ class KubernetesManifestTest {
     assertThat(each(at(resource("NetworkPolicy", "holdfast"), "spec", "ingress", 1, "ports"), "port"))
         .isEqualTo(entrances);
     assertThat(each(at(container(), "ports"), "containerPort")).containsAll(entrances).contains(port("--cluster"));
+  }
+
+  @Test
+  void hostsReachEachOtherAtThePortsOfTheCluster() {
+    int cluster = port("--cluster");
+    List<Object> ports = List.of(cluster, ClusterPorts.EVENT_BUS.beside(cluster), ClusterPorts.LOG.beside(cluster));
+    assertThat(each(at(resource("NetworkPolicy", "holdfast"), "spec", "ingress", 0, "ports"), "port")).isEqualTo(ports);
+    assertThat(each(at(container(), "ports"), "containerPort")).containsAll(ports);
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -67,6 +69,26 @@ class UsageTest {
     assertThat(refused("serve", "--cluster", address + ":7880", "--cluster-secret-file", "secret"))
         .contains("--cluster").contains(address).contains(why);
     assertThat(directory.resolve("data")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--cluster-event-bus-port", "--cluster-log-port"})
+  void aPortOfAClusterNeedsAClusterAndMustBeAPort(String option) throws Exception {
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    assertThat(refused("serve", option, "7000")).contains(option).contains("--cluster HOST:PORT");
+    assertThat(refused("serve", "--cluster", "127.0.0.1:7880", "--cluster-secret-file", "secret", option, "65536"))
+        .contains(option).contains("65535");
+  }
+
+  @Test
+  void aPortThatWasGivenToTheLogMustBeFree() throws Exception {
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    Files.writeString(directory.resolve("key"), "a key that all clients have");
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(refused("serve", "--cluster", "127.0.0.1:7880", "--cluster-secret-file", "secret", "--authkey-file",
+          "key", "--cluster-log-port", String.valueOf(other.getLocalPort())))
+          .contains("--cluster-log-port", "in use", "give it a free port");
+    }
   }
 
   @Test

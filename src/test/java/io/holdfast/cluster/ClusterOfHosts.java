@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.hazelcast.ClusterPorts;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ public final class ClusterOfHosts implements AutoCloseable {
   /** Below the ports that a system gives out by itself: those may be taken while a host restarts. */
   private static final int LOWEST_PORT = 12_000;
   private static final int HIGHEST_PORT = 32_000;
+  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
   private static final String OWNS = "this host owns the objects of the cluster now";
   private static final long OWNER_S = 60;
 
@@ -38,10 +42,13 @@ public final class ClusterOfHosts implements AutoCloseable {
     Files.writeString(secret, "a secret that all hosts have");
   }
 
-  /** An address at which nobody listens. */
+  /** An address at which nobody listens. No other is the same, or has a port that follows from a host's. */
   public static String freeAddress() throws IOException {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT);
+      if (port % 1_000 >= ClusterPorts.EVENT_BUS.beside(1) - 1 || !GIVEN.add(port)) {
+        continue;
+      }
       try (ServerSocket free = new ServerSocket()) {
         free.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         return "127.0.0.1:" + port;

@@ -30,6 +30,8 @@ public final class HostProcess {
   private final List<String> arguments;
   private final List<String> said = new ArrayList<>(); // on both outputs; guarded by this
   private int start; // where the lines of the latest start begin; guarded by this
+  private int awaitedFrom; // the first line that counts for await; guarded by this
+  private List<String> prefix = List.of();
   private Process process; // null before the first start
   private String classPath = HostJvm.CLASS_PATH;
 
@@ -53,6 +55,12 @@ public final class HostProcess {
     return new HostProcess(directory, List.of(others));
   }
 
+  /** @param machine what to put before a command so that it runs where this host shall */
+  HostProcess on(List<String> machine) {
+    prefix = machine;
+    return this;
+  }
+
   /** From its next start on, it is of another version. @param classes has those that differ; empty for none */
   void replaceVersion(String classes) {
     classPath = classes.isEmpty() ? HostJvm.CLASS_PATH : classes + File.pathSeparator + HostJvm.CLASS_PATH;
@@ -70,6 +78,7 @@ public final class HostProcess {
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--http", "off", "--data", data().toString()));
     command.addAll(arguments);
+    command.addAll(0, prefix);
     Files.createDirectories(directory);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("HOLDFAST_AUTHKEY", KEY);
@@ -146,10 +155,15 @@ public final class HostProcess {
     return new JsonObject(await("the READY line", line -> line.startsWith(READY)).substring(READY.length()));
   }
 
+  /** Only what it says from now on is waited for. */
+  synchronized void skipSaid() {
+    awaitedFrom = said.size();
+  }
+
   /** Waits for a line of the latest start. */
   synchronized String await(String what, Predicate<String> which) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_S);
-    int next = start;
+    int next = Math.max(start, awaitedFrom);
     while (true) {
       for (; next < said.size(); next++) {
         if (which.test(said.get(next))) {

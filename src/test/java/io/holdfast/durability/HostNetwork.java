@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * A network of hosts on this machine, whose packets can be lost. Each host has a network namespace of its own, and this
  * process can reach all of them. Needs Linux, {@code ip} and the right to create namespaces.
  */
-final class HostNetwork implements AutoCloseable {
+public final class HostNetwork implements AutoCloseable {
   private static final String PREFIX = "holdfast-";
   private static final String SWITCH = "switch";
   private static final int US = 100;
@@ -32,7 +32,7 @@ final class HostNetwork implements AutoCloseable {
   }
 
   /** Skips the test, and says why, where there can be no such network. */
-  static void assumePossible() {
+  public static void assumePossible() {
     String name = PREFIX + ProcessHandle.current().pid() + "-try";
     Optional<String> refused = tryTo(List.of("ip", "netns", "add", name));
     if (refused.isEmpty()) {
@@ -44,7 +44,7 @@ final class HostNetwork implements AutoCloseable {
         + why);
   }
 
-  static HostNetwork open(int hosts) {
+  public static HostNetwork open(int hosts) {
     removeLeftovers();
     HostNetwork network = new HostNetwork(hosts);
     try {
@@ -100,18 +100,18 @@ final class HostNetwork implements AutoCloseable {
     return "02:00:00:00:00:0" + host;
   }
 
-  String address(int host) {
+  public String address(int host) {
     return subnet + (1 + host);
   }
 
   /** What to put before a command so that it runs on that host. */
-  List<String> on(int host) {
+  public List<String> on(int host) {
     return List.of("ip", "netns", "exec", space(host));
   }
 
   // ---------------------------------------------------------------- trouble
 
-  boolean canLosePackets() {
+  public boolean canLosePackets() {
     return losesPackets;
   }
 
@@ -135,6 +135,11 @@ final class HostNetwork implements AutoCloseable {
     nft(host, "table netdev loss" + host + " {\n"
         + "chain sent {\ntype filter hook ingress device \"" + port(host) + "\" priority 0\n" + rule
         + "chain received {\ntype filter hook egress device \"" + port(host) + "\" priority 0\n" + rule + "}\n");
+  }
+
+  /** Changes the host's own firewall, which {@link #heal} leaves alone. @param rules as {@code nft} reads them */
+  public void filter(int host, String rules) {
+    run(List.of("ip", "netns", "exec", space(host), "nft", rules));
   }
 
   private void nft(int host, String rules) {

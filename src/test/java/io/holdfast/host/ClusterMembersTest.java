@@ -9,6 +9,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
@@ -57,6 +58,12 @@ class ClusterMembersTest {
     Vertx vertx = await(Cluster.join(seed == null ? options : options.addSeed(seed)), "a Vert.x instance");
     STARTED.add(vertx);
     return vertx;
+  }
+
+  private static Config config(ClusterOptions options) {
+    Config config = ClusterConfig.of(options);
+    ClusterMembers.describe(config, options);
+    return config;
   }
 
   private static ClusterMembers members(Vertx vertx) {
@@ -113,7 +120,7 @@ class ClusterMembersTest {
   @ParameterizedTest
   @CsvSource({"2, 1, true", "4, 3, true", "9, 4, false", "1, 1, false", ", , false"})
   void aHostBelongsToThoseWhoseMessagesItUnderstands(String latest, String least, boolean fits) {
-    Config config = ClusterConfig.of(options("the secret of them all").addSeed(seed));
+    Config config = config(options("the secret of them all").addSeed(seed));
     Map<String, String> attributes = config.getMemberAttributeConfig().getAttributes();
     attributes.put("__vertx.nodeId", "of-another-version");
     attributes.computeIfPresent("holdfast.protocol", (protocol, own) -> latest);
@@ -125,7 +132,7 @@ class ClusterMembersTest {
 
   @Test
   void aMemberWhoseProgramHasMadeItsOwnVertxBelongsToTheOthers() {
-    Config config = ClusterConfig.of(options("the secret of them all").addSeed(seed));
+    Config config = config(options("the secret of them all").addSeed(seed));
     config.getMemberAttributeConfig().getAttributes().clear();
     config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", "plain");
     HazelcastInstance plain = Hazelcast.newHazelcastInstance(config);
@@ -139,7 +146,7 @@ class ClusterMembersTest {
 
   @Test
   void aHostThatDoesNotUnderstandTheOthersSaysWhatToDo() {
-    Config config = ClusterConfig.of(options("the secret of them all"));
+    Config config = config(options("the secret of them all"));
     config.getMemberAttributeConfig().setAttribute("holdfast.protocol.least", "9").setAttribute("holdfast.protocol",
         "9");
     HazelcastInstance later = Hazelcast.newHazelcastInstance(config);

@@ -9,6 +9,7 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;

@@ -11,6 +11,7 @@ import com.hazelcast.config.Config;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Shop;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;

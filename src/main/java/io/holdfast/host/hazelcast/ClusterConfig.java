@@ -1,4 +1,4 @@
-package io.holdfast.host;
+package io.holdfast.host.hazelcast;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.FileSystemXmlConfig;
@@ -6,10 +6,13 @@ import com.hazelcast.config.InvalidConfigurationException;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MultiMapConfig;
+import io.holdfast.host.ClusterOptions;
 import java.io.FileNotFoundException;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The configuration of a node's Hazelcast member. */
-final class ClusterConfig {
+@ApiStatus.Internal
+public final class ClusterConfig {
   /** The classes that the data structures of the event bus and of Hazelcast consist of. */
   private static final String[] TRUSTED = {"io.vertx.", "com.hazelcast.", "java.", "[B"};
 
@@ -17,7 +20,7 @@ final class ClusterConfig {
   }
 
   /** Throws {@code IllegalArgumentException} if the options name a file that cannot be used. */
-  static Config of(ClusterOptions options) {
+  public static Config of(ClusterOptions options) {
     Config config;
     try {
       config = options.getFile() == null ? ofAddresses(options) : new FileSystemXmlConfig(options.getFile().toFile());
@@ -39,7 +42,6 @@ final class ClusterConfig {
     config.getNetworkConfig().setReuseAddress(true);
     config.getNetworkConfig().getInterfaces().setEnabled(false); // they would hide other hosts that are given by name
     config.getSerializationConfig().setJavaSerializationFilterConfig(filter());
-    ClusterMembers.describe(config, options);
     return config;
   }
 

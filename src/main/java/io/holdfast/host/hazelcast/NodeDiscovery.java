@@ -1,0 +1,136 @@
+package io.holdfast.host.hazelcast;
+
+import com.hazelcast.config.Config;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Tells the event bus where other nodes are. It asks Hazelcast for the link of a node, {@code holdfast.host.<nodeId>},
+ * only until it has found it once: a link never moves. So hosts reach each other while Hazelcast does not answer, has
+ * dropped a member or has lost a registration. All other addresses are Hazelcast's. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class NodeDiscovery extends HazelcastClusterManager {
+  /** Beyond so many, the first nodes are forgotten that are no members any more. */
+  public static final int MOST_NODES = 1_000;
+  private static final String LINK = "holdfast.host.";
+
+  private final int mostNodes;
+  private final Runnable joined;
+  private final Map<String, NodeInfo> met = new LinkedHashMap<>(); // by their ids; guarded by itself
+  private Vertx vertx;
+  private RegistrationListener bus;
+
+  /** @param joined runs on a worker thread just before the event bus starts; the start fails with what it throws */
+  public NodeDiscovery(Config config, int mostNodes, Runnable joined) {
+    super(config);
+    this.mostNodes = mostNodes;
+    this.joined = joined;
+  }
+
+  @Override
+  public void init(Vertx own) {
+    vertx = own;
+    super.init(own);
+  }
+
+  @Override
+  public void join(Completable<Void> promise) {
+    Future.<Void>future(super::join).compose(member -> vertx.<Void>executeBlocking(() -> {
+      joined.run();
+      return null;
+    })).onComplete(promise);
+  }
+
+  @Override
+  public void registrationListener(RegistrationListener listener) {
+    bus = listener;
+    super.registrationListener(new RegistrationListener() {
+      @Override
+      public boolean wantsUpdatesFor(String address) {
+        return !address.startsWith(LINK) && bus.wantsUpdatesFor(address);
+      }
+
+      @Override
+      public void registrationsUpdated(RegistrationUpdateEvent event) {
+        if (!event.address().startsWith(LINK)) {
+          bus.registrationsUpdated(event);
+        }
+      }
+
+      @Override
+      public void registrationsLost() {
+        bus.registrationsLost();
+      }
+    });
+  }
+
+  /** Until a link is found, a message to it fails. Sent to a node that has none, it would vanish without a word. */
+  @Override
+  public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
+    if (!address.startsWith(LINK)) {
+      super.getRegistrations(address, promise);
+      return;
+    }
+    String node = address.substring(LINK.length());
+    List<RegistrationInfo> link = List.of(new RegistrationInfo(node, 0, false));
+    if (known(node) != null) {
+      promise.succeed(link);
+      return;
+    }
+    Future.<List<RegistrationInfo>>future(asked -> super.getRegistrations(address, asked))
+        .compose(found -> found.isEmpty() ? Future.succeededFuture(found)
+            : Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)).map(place -> {
+              remember(node, place).forEach(gone ->
+                  bus.registrationsUpdated(new RegistrationUpdateEvent(LINK + gone, List.of())));
+              return link;
+            })).onComplete(promise);
+  }
+
+  @Override
+  public void getNodeInfo(String node, Completable<NodeInfo> promise) {
+    NodeInfo place = known(node);
+    if (place == null) {
+      super.getNodeInfo(node, promise);
+    } else { // not at once: the event bus queues its message after this call, and must before the connection fails
+      vertx.runOnContext(queued -> promise.succeed(place));
+    }
+  }
+
+  private NodeInfo known(String node) {
+    synchronized (met) {
+      return met.get(node);
+    }
+  }
+
+  /**
+   * A host that starts again has a new id and its old port, where it would take the messages for its former self.
+   *
+   * @return the nodes that are forgotten; Hazelcast is asked about them again
+   */
+  private List<String> remember(String node, NodeInfo place) {
+    List<String> members = getNodes();
+    synchronized (met) {
+      met.remove(node);
+      List<String> gone = met.keySet().stream().filter(other -> met.get(other).host().equals(place.host())
+          && met.get(other).port() == place.port()).toList();
+      if (gone.isEmpty()) {
+        gone = met.keySet().stream().filter(other -> !members.contains(other))
+            .limit(Math.max(0, met.size() + 1 - mostNodes)).toList();
+      }
+      gone.forEach(met::remove);
+      met.put(node, place);
+      return gone;
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.durability.HostNetwork;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.types.SharedLock;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three hosts, each behind the firewall of docs/cluster.md. No other port is open but that of the bridge. */
+@LongTest
+@ExtendWith(HostLogs.class)
+@StartsCluster
+class FirewallIT {
+  private static final int HOSTS = 3;
+  private static final int CLUSTER = 7880;
+  private static final int BRIDGE = 7870;
+  private static final Pattern RULES = Pattern.compile("(?s)```nft\n(.*?)```");
+  private static final String OWNS = "this host owns the objects of the cluster now";
+
+  @TempDir
+  Path directory;
+  private final List<HostProcess> hosts = new ArrayList<>();
+  private HostNetwork network;
+  private Vertx vertx;
+
+  @BeforeEach
+  void build() throws IOException {
+    HostNetwork.assumePossible();
+    network = HostNetwork.open(HOSTS);
+    vertx = Vertx.vertx();
+    assumeTrue(network.canLosePackets(), "nft is not installed");
+    Path secret = Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    Path settings = Files.writeString(directory.resolve("holdfast.json"),
+        "{\"logLevels\": [\"com.hazelcast.internal.cluster=info\"]}");
+    List<String> seeds = new ArrayList<>();
+    for (int i = 0; i < HOSTS; i++) {
+      seeds.add(network.address(i) + ":" + CLUSTER);
+    }
+    for (int i = 0; i < HOSTS; i++) {
+      network.filter(i, documentedRules());
+      hosts.add(new HostProcess(directory.resolve("host" + i), List.of("--cluster", seeds.get(i), "--join",
+          String.join(",", seeds), "--expect", "3", "--cluster-secret-file", secret.toString(), "--bridge",
+          network.address(i) + ":" + BRIDGE, "--python", "off", "--config", settings.toString())).on(network.on(i)));
+    }
+  }
+
+  /** With the addresses of this network, and as strict as can be. */
+  private String documentedRules() throws IOException {
+    Matcher block = RULES.matcher(Files.readString(Path.of("docs/cluster.md")));
+    assertThat(block.find()).as("the page has the rules").isTrue();
+    String rules = block.group(1);
+    for (int i = 0; i < HOSTS; i++) {
+      rules = rules.replace("10.0.0." + (i + 1), network.address(i));
+    }
+    return rules + "add rule inet holdfast input tcp dport != " + BRIDGE + " tcp flags & (syn | ack) == syn drop\n";
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    hosts.forEach(HostProcess::close);
+    if (network != null) {
+      network.close();
+      Calls.await(vertx.close(), "the end of Vert.x");
+    }
+  }
+
+  private SharedObjects connect(HostProcess host, long leaseMs) throws Exception {
+    return Calls.await(SharedObjects.connect(vertx, BridgeAddress.of(network.address(hosts.indexOf(host)) + ":"
+        + BRIDGE, HostProcess.KEY).withLeaseMs(leaseMs)), "a connection to " + host);
+  }
+
+  private HostProcess leader() {
+    return hosts.stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
+  }
+
+  @Test
+  void hostsNeedOnlyTheDocumentedPortsAndGoOnWithoutHazelcast() throws Exception {
+    for (HostProcess host : hosts) {
+      host.start();
+    }
+    for (HostProcess host : hosts) {
+      host.awaitReady();
+    }
+    HostProcess restarted = leader();
+    restarted.kill();
+    assertThat(restarted.start().awaitReady().getJsonObject("cluster").getInteger("voters")).isEqualTo(HOSTS);
+
+    List<SharedObjects> holders = new ArrayList<>();
+    List<CountingClient> clients = new ArrayList<>();
+    try {
+      for (HostProcess host : hosts) {
+        holders.add(connect(host, 5_000));
+        Calls.await(holders.get(holders.size() - 1).lock("of-" + host).acquire(), "a lock at " + host);
+        clients.add(new CountingClient(connect(host, BridgeAddress.DEFAULT_LEASE_MS), "at-" + host));
+      }
+      blockHazelcast();
+      for (CountingClient client : clients) {
+        client.awaitAnswer();
+      }
+
+      HostProcess leader = leader();
+      clients.remove(hosts.indexOf(leader)).close();
+      leader.kill();
+      List<HostProcess> survivors = hosts.stream().filter(host -> host != leader).toList();
+      // The leader's client has lost its lock, so the others would have lost theirs by now.
+      Calls.await(connect(survivors.get(0), 0).lock("of-" + leader).acquire(), "the lock of the leader's client");
+      for (HostProcess host : survivors) {
+        SharedLock held = connect(host, 0).lock("of-" + host);
+        assertThat(Calls.await(held.locked(), "a call of a new client")).as("the lock at %s", host).isTrue();
+        assertThat(Calls.await(holders.get(hosts.indexOf(host)).counter("after").add(1), "a call of the holder"))
+            .isEqualTo(survivors.indexOf(host) + 1);
+      }
+      for (CountingClient client : clients) {
+        client.awaitAnswer();
+        assertThat(client.failures()).isEmpty();
+        assertThat(client.mistakes()).isEmpty();
+      }
+    } finally {
+      clients.forEach(CountingClient::close);
+    }
+  }
+
+  /** Returns when Hazelcast takes each host for the only one. */
+  private void blockHazelcast() throws Exception {
+    hosts.forEach(HostProcess::skipSaid);
+    for (int i = 0; i < HOSTS; i++) {
+      network.filter(i, "insert rule inet holdfast input tcp dport " + CLUSTER + " drop\n"
+          + "insert rule inet holdfast input tcp sport " + CLUSTER + " drop\n");
+    }
+    for (HostProcess host : hosts) {
+      host.await("Hazelcast's loss of the others", line -> line.contains("Members {size:1,"));
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.holdfast.host.hazelcast;
+
+import static io.holdfast.host.LocalCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.host.Cluster;
+import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.internal.VertxInternal;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Where the event bus listens, and how it reaches the links of other nodes. */
+@LongTest
+@StartsCluster
+class NodeDiscoveryTest {
+  private final List<Vertx> started = new ArrayList<>();
+  private final List<String> received = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void stop() {
+    started.forEach(vertx -> await(vertx.close().otherwiseEmpty(), "the end of a node"));
+  }
+
+  private static ClusterOptions at(int port) {
+    return new ClusterOptions("127.0.0.1", port, new byte[16]);
+  }
+
+  private static int freePort() throws IOException {
+    return Integer.parseInt(ClusterOfHosts.freeAddress().split(":")[1]);
+  }
+
+  private static NodeDiscovery discovery(Vertx vertx) {
+    return (NodeDiscovery) ((VertxInternal) vertx).clusterManager();
+  }
+
+  private static String link(Vertx vertx) {
+    return "holdfast.host." + discovery(vertx).getNodeId();
+  }
+
+  private Vertx join(ClusterOptions options, VertxOptions vertxOptions) {
+    started.add(await(Cluster.join(options, vertxOptions), "a node"));
+    return started.get(started.size() - 1);
+  }
+
+  /** A node without TLS that remembers two others. It joins the first. */
+  private Vertx node(int busPort) {
+    ClusterOptions options = at(0);
+    started.stream().limit(1).forEach(first -> options.addSeed("127.0.0.1:"
+        + discovery(first).getHazelcastInstance().getCluster().getLocalMember().getAddress().getPort()));
+    VertxOptions vertxOptions = new VertxOptions();
+    vertxOptions.getEventBusOptions().setHost("127.0.0.1").setPort(busPort);
+    started.add(await(Vertx.builder().with(vertxOptions)
+        .withClusterManager(new NodeDiscovery(ClusterConfig.of(options), 2, () -> { })).buildClustered(), "a node"));
+    return started.get(started.size() - 1);
+  }
+
+  private Vertx listening(Vertx vertx) {
+    await(vertx.eventBus().<String>consumer(link(vertx), message -> received.add(message.body())).completion(),
+        "a link");
+    return vertx;
+  }
+
+  private Future<Void> write(String address, String text) {
+    Vertx first = started.get(0);
+    return Future.future(written -> first.runOnContext(queued ->
+        first.eventBus().sender(address).write(text).onComplete(written)));
+  }
+
+  private void until(String what, BooleanSupplier isSo) {
+    await(LocalCluster.until(started.get(0), what, Duration.ofSeconds(50), isSo), what);
+  }
+
+  private void arrives(Vertx at, String text) {
+    await(write(link(at), text), text);
+    until(text, () -> received.contains(text));
+  }
+
+  private void untilWritesFailWith(String address, Class<? extends Throwable> cause) {
+    List<Throwable> failures = new CopyOnWriteArrayList<>();
+    until(cause.getSimpleName(), () -> {
+      write(address, "to nobody").onFailure(failures::add);
+      return failures.stream().anyMatch(cause::isInstance);
+    });
+  }
+
+  private void leave(Vertx vertx) {
+    await(vertx.close().otherwiseEmpty(), "the end of a node");
+    until("it has left", () -> !discovery(started.get(0)).getNodes().contains(discovery(vertx).getNodeId()));
+  }
+
+  @Test
+  void aLinkThatWasFoundOnceNeedsHazelcastNoMore() {
+    Vertx first = node(0);
+    Vertx other = node(0);
+    assertThatThrownBy(() -> await(write(link(other), "too early"), "a failure")).isInstanceOf(ReplyException.class);
+    arrives(listening(other), "with Hazelcast");
+
+    discovery(other).getHazelcastInstance().shutdown();
+    until("Hazelcast has dropped it", () -> discovery(first).getNodes().size() == 1
+        && discovery(first).getHazelcastInstance().getMap("__vertx.nodeInfo").size() == 1);
+    arrives(other, "after it was dropped");
+    discovery(first).getHazelcastInstance().shutdown();
+    arrives(other, "without Hazelcast");
+
+    await(other.close().otherwiseEmpty(), "the end of a node");
+    untilWritesFailWith(link(other), ConnectException.class); // so it has tried a new connection
+  }
+
+  @Test
+  void nodesAreForgottenWhenAnotherHasTheirPortOrTooManyHaveLeft() throws IOException {
+    node(0);
+    Vertx staying = listening(node(0));
+    arrives(staying, "to the first that was met");
+    int port = freePort();
+    Vertx former = listening(node(port));
+    arrives(former, "before the restart");
+    leave(former);
+    Vertx restarted = listening(node(port));
+    arrives(restarted, "after the restart");
+    untilWritesFailWith(link(former), ReplyException.class);
+
+    leave(restarted);
+    untilWritesFailWith(link(restarted), ConnectException.class);
+    arrives(listening(node(0)), "to one more than it remembers");
+    untilWritesFailWith(link(restarted), ReplyException.class);
+    leave(staying);
+    untilWritesFailWith(link(staying), ConnectException.class);
+  }
+
+  @Test
+  void theEventBusListensWhereTheOptionsSay() throws IOException {
+    int port = freePort();
+    VertxOptions reused = new VertxOptions();
+    assertThat(discovery(join(at(port), reused)).getNodeInfo().port()).isEqualTo(port + 330);
+    assertThat(reused.getEventBusOptions().getPort()).isZero();
+
+    int own = freePort();
+    reused.getEventBusOptions().setPort(own);
+    assertThat(discovery(join(at(freePort()), reused)).getNodeInfo().port()).isEqualTo(own);
+
+    int crowded = freePort();
+    try (ServerSocket other = new ServerSocket(crowded + 330, 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(() -> join(at(crowded).setEventBusPort(other.getLocalPort()), new VertxOptions()))
+          .isInstanceOf(IllegalStateException.class).hasMessageContainingAll("the event bus", "in use");
+      assertThat(discovery(join(at(crowded), new VertxOptions())).getNodeInfo().port()).isNotEqualTo(crowded + 330);
+    }
+  }
+}
