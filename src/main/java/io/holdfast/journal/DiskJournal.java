@@ -3,10 +3,9 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.files.EntryReplay;
-import io.holdfast.journal.files.FileCopy;
+import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
-import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.JournalRecord;
@@ -17,7 +16,6 @@ import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.single.LogShortener;
 import io.holdfast.journal.single.LogWriter;
 import io.holdfast.journal.snapshot.Snapshots;
-import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
 import io.vertx.core.Future;
@@ -28,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,25 +43,19 @@ import org.slf4j.LoggerFactory;
  */
 public class DiskJournal implements Journal {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
-  private static final long LOOK_FOR_ROOM_MS = 200;
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
 
-  private final JournalOptions options;
-  private final Surroundings surroundings;
+  private final JournalDisk disk;
   private final JournalLock lock;
   private final JournalFile file;
-  private final LogFiles files;
-  private final LogHead head;
-  private final ScheduledExecutorService patient; // runs what waits for the disk
-  private final ExecutorService starter;
-  private final ExecutorService snapshotter;
+  private final Consumer<ReplayProgress> progress;
+  private final ExecutorService starter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-start"));
   private final Promise<Void> closed = Promise.promise();
   private final AtomicBoolean closing = new AtomicBoolean();
-  private volatile long stored; // the last entry that this run has written
   private volatile RecordQueue queue; // null until the journal has been read
   private volatile int percentRead; // until then
-  private Snapshots snapshots; // set before the queue
+  private volatile Snapshots snapshots; // set before the queue
   private LogWriter writer; // null until the journal has been read; used by the starting thread
   private LogReplay reading; // null once Ratis is closed; used by the starting thread
 
@@ -82,18 +73,18 @@ public class DiskJournal implements Journal {
     public static Surroundings of(Path directory, Executor burst, Consumer<ReplayProgress> progress) {
       return new Surroundings(System::currentTimeMillis, directory.toFile()::getUsableSpace, burst, progress);
     }
+
+    JournalDisk disk(JournalOptions options, int protocol) {
+      return new JournalDisk(options, new LogHead(protocol, MemoryJournal.firstNumber(wallClock.getAsLong())), room,
+          burst);
+    }
   }
 
   DiskJournal(JournalOptions options, Surroundings surroundings, JournalDirectory directory) {
-    this.options = new JournalOptions(options);
-    this.surroundings = surroundings;
+    disk = surroundings.disk(options, Protocol.OWN.latest());
     lock = directory.lock();
     file = directory.file();
-    files = new LogFiles(options.getDirectory());
-    head = new LogHead(Protocol.OWN.latest(), MemoryJournal.firstNumber(surroundings.wallClock.getAsLong()));
-    patient = Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal"));
-    starter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-start"));
-    snapshotter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot"));
+    progress = surroundings.progress;
   }
 
   /**
@@ -118,30 +109,23 @@ public class DiskJournal implements Journal {
   @ApiStatus.Internal
   @Override
   public Future<Void> start(Replica replica) {
-    Promise<Void> started = Promise.promise();
-    starter.execute(() -> {
-      try {
-        startNow(replica);
-        started.complete();
-      } catch (BadJournal e) {
-        started.fail(e);
-      } catch (Exception | Error e) {
-        started.fail(new BadJournal("the journal in " + options.getDirectory() + " did not start: " + e, e));
-      }
-    });
-    return started.future();
+    return JournalThreads.<Void>call(starter, () -> {
+      startNow(replica);
+      return null;
+    }).recover(e -> Future.failedFuture(e instanceof BadJournal ? e
+        : new BadJournal("the journal in " + disk.options().getDirectory() + " did not start: " + e, e)));
   }
 
   private void startNow(Replica replica) throws Exception {
     long beganNs = System.nanoTime();
-    SchemaFile.check(options.getDirectory(), replica.schema());
-    files.prepare(file.begun());
-    long bytes = files.bytes();
+    SchemaFile.check(disk.options().getDirectory(), replica.schema());
+    disk.files().prepare(file.begun());
+    long bytes = disk.files().bytes();
     AtomicLong bytesRead = new AtomicLong();
-    var telling = patient.scheduleAtFixedRate(() -> surroundings.progress.accept(new ReplayProgress(replica.objects(),
+    var telling = disk.patient().scheduleAtFixedRate(() -> progress.accept(new ReplayProgress(replica.objects(),
         replica.facts(), bytesRead.get(), bytes, (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
         TELL_PROGRESS_MS, TimeUnit.MILLISECONDS);
-    reading = new LogReplay(files, replica::replay, more ->
+    reading = new LogReplay(disk.files(), replica::replay, more ->
         percentRead = (int) (100 * bytesRead.addAndGet(more) / Math.max(1, bytes)));
     try {
       continueLog(reading.run(), reading.replayed(), replica);
@@ -149,33 +133,25 @@ public class DiskJournal implements Journal {
       telling.cancel(false);
       starter.execute(this::closeRatis); // takes a second; the host already serves calls
     }
-    file.begin(options.getDirectory());
+    file.begin(disk.options().getDirectory());
     replica.own();
   }
 
   private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
-    head.follow(replayed.protocol(), replayed.numbers());
-    DiskRoom room = new DiskRoom(surroundings.room, System::nanoTime, options.getReserveBytes());
-    writer = new LogWriter(SegmentWriter.after(reading.getLastAppliedTermIndex().getIndex(), files), term,
+    disk.head().follow(replayed.protocol(), replayed.numbers());
+    writer = new LogWriter(SegmentWriter.after(reading.getLastAppliedTermIndex().getIndex(), disk.files()), term,
         new Written());
-    RecordQueue waiting = new RecordQueue(patient, surroundings.burst, writer, room, term, head,
-        options.getWaitingBytes());
-    snapshots = new Snapshots(options, files, replayed, replica, waiting, room, head, snapshotter,
-        new LogShortener(files, snapshotter)::run);
+    RecordQueue waiting = disk.queue(term, writer);
+    snapshots = new Snapshots(disk, replayed, replica, waiting,
+        new LogShortener(disk.files(), disk.snapshotter())::run);
     queue = waiting;
-    patient.scheduleWithFixedDelay(() -> {
-      room.look();
-      waiting.goOn();
-      snapshots.makeRoom();
-    }, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS);
+    disk.watchRoom(snapshots::makeRoom);
   }
 
   /** Is told what the log's writer has done. */
   private final class Written implements LogWriter.WriteListener {
     @Override
     public void written(RecordQueue.Batch batch, TermIndex at) {
-      stored = at.getIndex();
-      batch.kept();
       snapshots.written(batch, at);
     }
 
@@ -224,7 +200,7 @@ public class DiskJournal implements Journal {
 
   @Override
   public long newNumber() {
-    return head.newNumber();
+    return disk.head().newNumber();
   }
 
   @Override
@@ -252,7 +228,7 @@ public class DiskJournal implements Journal {
   @ApiStatus.Internal
   @Override
   public Future<JournalCopy> copy() {
-    return FileCopy.of(options.getDirectory(), queue.barrier(), () -> stored, patient, snapshotter);
+    return snapshots.copy();
   }
 
   // ---------------------------------------------------------------- the end
@@ -262,19 +238,13 @@ public class DiskJournal implements Journal {
     if (closing.getAndSet(true)) {
       return closed.future();
     }
-    Promise<Void> appended = Promise.promise(); // waits for all writes, unless the disk fails
-    (queue == null ? Future.succeededFuture() : queue.barrier()).onComplete(kept -> appended.tryComplete());
-    patient.schedule(() -> appended.tryComplete(), LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
-    appended.future().onComplete(kept -> starter.execute(() -> {
-      try {
-        closeNow();
-        closed.complete();
-      } catch (IOException | RuntimeException | InterruptedException e) {
-        closed.fail(e);
-      } finally {
-        starter.shutdown();
-      }
-    }));
+    Future<Void> appended = queue == null ? Future.succeededFuture() : queue.barrier();
+    Future.any(appended.otherwiseEmpty(), JournalThreads.after(disk.patient(), LONGEST_CLOSE_MS)) // a disk may hang
+        .compose(kept -> JournalThreads.<Void>call(starter, () -> {
+          starter.shutdown();
+          closeNow();
+          return null;
+        })).onComplete(closed);
     return closed.future();
   }
 
@@ -282,16 +252,15 @@ public class DiskJournal implements Journal {
     if (queue != null) {
       queue.fail("the host has stopped; connect to another host, or try again later");
     }
-    patient.shutdown();
-    snapshotter.shutdownNow();
+    disk.stop();
     closeRatis();
-    boolean ended = snapshotter.awaitTermination(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
+    boolean ended = disk.snapshotter().awaitTermination(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
     if (writer != null && !writer.close(LONGEST_CLOSE_MS) || !ended) {
-      throw new IOException("the disk of " + options.getDirectory()
+      throw new IOException("the disk of " + disk.options().getDirectory()
           + " does not answer, so the journal is still open and "
           + "locked until this process ends: check the disk, then kill the process");
     }
     lock.close(); // last, because then another process may use the directory
-    log.debug("the journal in {} is closed", options.getDirectory());
+    log.debug("the journal in {} is closed", disk.options().getDirectory());
   }
 }

@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 
 /** A {@code holdfast serve} that has the same data directory and the same addresses at every start. */
 public final class HostProcess {
+  /** A property for benchmarks: the heap of each host, as for {@code -Xmx}. */
+  public static final String HEAP = "holdfast.host.heap";
   /** The key of all clients. */
   public static final String KEY = "the key of a cluster of tests";
   /** For {@link HostLogs}. */
@@ -74,7 +76,7 @@ public final class HostProcess {
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
-    List<String> command = HostJvm.commandInCluster("-Xmx256m");
+    List<String> command = HostJvm.commandInCluster("-Xmx" + System.getProperty(HEAP, "256m"));
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--http", "off", "--data", data().toString()));
     command.addAll(arguments);
@@ -185,7 +187,7 @@ public final class HostProcess {
   }
 
   /** When it said the latest line that contains this, in the order of its log's time stamps; empty if never. */
-  synchronized String latest(String text) {
+  public synchronized String latest(String text) {
     for (int i = said.size() - 1; i >= 0; i--) {
       if (said.get(i).contains(text)) {
         return said.get(i);

@@ -14,6 +14,8 @@ import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.raft.HandOver;
+import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
@@ -382,6 +384,37 @@ class ClusterJournalTest {
     await("another attempt", () -> follower.replica.captured > 1);
   }
 
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void aSnapshotDoesNotHoldUpTheNextLeaderAndIsMadeLater() throws Exception {
+    snapshotBytes = 10_000;
+    start(3);
+    Voter gone = owner();
+    List<Voter> followers = voters.stream().filter(voter -> voter != gone).toList();
+    followers.forEach(voter -> voter.replica.stalls = true);
+    say(20);
+    await("two snapshots that do not end", () -> followers.stream().allMatch(voter -> voter.replica.hasStalled));
+    followers.forEach(voter -> voter.replica.stalls = false);
+    voters.remove(gone);
+    await(gone.journal.close(), "the end of the leader");
+    assertThat(owner().diary()).hasSize(20);
+    say(1);
+    await("both snapshots", () -> followers.stream().allMatch(ClusterJournalTest::hasSnapshot));
+  }
+
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void theNextLeaderNamesThePhasesAndHasWaitedForTheLease() throws Exception {
+    start(3);
+    say(1);
+    Voter gone = owner();
+    voters.remove(gone);
+    await(gone.journal.close(), "the end of the leader");
+    List<Phase> phases = owner().journal.ownTerm().orElseThrow().phases();
+    assertThat(phases).extracting(Phase::name).containsExactly("silence", "election", "catching up");
+    assertThat(phases.get(0).ms() + phases.get(1).ms()).isGreaterThanOrEqualTo(1_500);
+  }
+
   private static boolean hasSnapshot(Voter voter) {
     try {
       return new LogFiles(voter.disk.resolve("journal")).snapshot() != null;
@@ -444,7 +477,7 @@ class ClusterJournalTest {
     start(3);
     ListAppender<ILoggingEvent> logged = new ListAppender<>();
     logged.start();
-    Logger log = (Logger) LoggerFactory.getLogger(ClusterJournal.class);
+    Logger log = (Logger) LoggerFactory.getLogger(HandOver.class);
     log.addAppender(logged);
     try {
       handOverAmidReads();

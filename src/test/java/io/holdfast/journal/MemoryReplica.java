@@ -8,6 +8,7 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.Turn;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class MemoryReplica implements Replica {
   private final Map<String, FactCodec> schema;
   private int facts;
   volatile long captured; // facts, by all snapshots together
+  volatile boolean stalls; // a snapshot that begins now never gets an object
+  volatile boolean hasStalled;
   volatile boolean owned; // whether its host decides
 
   public MemoryReplica() {
@@ -112,6 +115,10 @@ public final class MemoryReplica implements Replica {
 
   @Override
   public synchronized Capture capture() {
+    if (stalls) {
+      hasStalled = true;
+      return () -> Promise.<Optional<Captured>>promise().future();
+    }
     Iterator<Diary> all = List.copyOf(diaries.values()).iterator();
     return () -> Future.succeededFuture(all.hasNext() ? Optional.of(captured(all.next())) : Optional.empty());
   }

@@ -90,7 +90,13 @@ public final class EntryReplay {
     return numbers;
   }
 
-  /** The size of the snapshot that was replayed; 0 if there was none. */
+  /** A snapshot of that size now has what was replayed. */
+  public void replacedBy(long newSnapshotBytes) {
+    snapshotBytes = newSnapshotBytes;
+    bytes = 0;
+  }
+
+  /** The size of the latest snapshot; 0 if there is none. */
   public long snapshotBytes() {
     return snapshotBytes;
   }

@@ -3,8 +3,8 @@ package io.holdfast.journal.files;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.JournalCopy;
+import io.holdfast.journal.write.JournalThreads;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -46,25 +44,17 @@ public final class FileCopy implements JournalCopy {
    *
    * @param barrier completes when that is stored
    * @param last the last entry that is known to be stored
-   * @param patient waits before another attempt
-   * @param reader runs what reads files
    */
-  public static Future<JournalCopy> of(Path directory, Future<Void> barrier, LongSupplier last,
-      ScheduledExecutorService patient,
-      Executor reader) {
-    Promise<JournalCopy> made = Promise.promise();
-    barrier.onFailure(made::fail).onSuccess(stored ->
-        attempt(new LogFiles(directory), directory, last, patient, reader, ATTEMPTS, made));
-    return made.future();
+  public static Future<JournalCopy> of(JournalDisk disk, Future<Void> barrier, LongSupplier last) {
+    return barrier.compose(stored -> attempt(disk, last, ATTEMPTS));
   }
 
-  private static void attempt(LogFiles files, Path directory, LongSupplier last, ScheduledExecutorService patient,
-      Executor reader, int attempts, Promise<JournalCopy> made) {
-    on(reader, made, () -> {
-      FileCopy copy = new FileCopy(reader);
+  private static Future<JournalCopy> attempt(JournalDisk disk, LongSupplier last, int attempts) {
+    return on(disk.snapshotter(), () -> {
+      FileCopy copy = new FileCopy(disk.snapshotter());
       try {
-        if (copy.openAll(files, directory, last)) {
-          return copy;
+        if (copy.openAll(disk.files(), disk.options().getDirectory(), last)) {
+          return Future.<JournalCopy>succeededFuture(copy);
         }
       } catch (NoSuchFileException changed) {
         log.debug("looking for the files again, because one has a new name or was replaced", changed);
@@ -76,27 +66,16 @@ public final class FileCopy implements JournalCopy {
       if (attempts == 1) {
         throw new Unavailable("the files of the journal change too fast to begin a backup; try again");
       }
-      patient.schedule(() -> attempt(files, directory, last, patient, reader, attempts - 1, made), PAUSE_MS,
-          TimeUnit.MILLISECONDS);
-      return null;
-    });
+      return JournalThreads.after(disk.patient(), PAUSE_MS).compose(paused -> attempt(disk, last, attempts - 1));
+    }).compose(made -> made);
   }
 
-  /** Completes the promise with the result of the task, unless that is null. */
-  private static <T> void on(Executor reader, Promise<T> promise, Callable<T> task) {
+  private static <T> Future<T> on(Executor reader, Callable<T> task) {
     try {
-      reader.execute(() -> {
-        try {
-          T result = task.call();
-          if (result != null) {
-            promise.complete(result);
-          }
-        } catch (Exception e) {
-          promise.fail(e);
-        }
-      });
+      return JournalThreads.call(reader, task);
     } catch (RejectedExecutionException closed) {
-      promise.fail(new Unavailable("the host is stopping; back up another host, or the files of this one"));
+      return Future.failedFuture(new Unavailable("the host is stopping; back up another host, or the files of this "
+          + "one"));
     }
   }
 
@@ -143,9 +122,7 @@ public final class FileCopy implements JournalCopy {
 
   @Override
   public Future<byte[]> read(long from) {
-    Promise<byte[]> read = Promise.promise();
-    on(reader, read, () -> readNow(from));
-    return read.future();
+    return on(reader, () -> readNow(from));
   }
 
   private byte[] readNow(long from) throws IOException {

@@ -151,7 +151,7 @@ public final class LogFiles {
     Path latest = snapshot();
     for (Path file : list(directory.resolve("sm"))) {
       if (name(file).startsWith("snapshot.") && !file.equals(latest)) {
-        Files.delete(file);
+        Files.deleteIfExists(file); // an abandoned one also deletes itself
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.holdfast.journal.raft;
 
-import io.holdfast.journal.files.EntryReplay;
-import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.RecordQueue;
@@ -14,39 +13,29 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What Ratis adds to a {@link LeaderTerm}: the way of its entries into the log and back, and its snapshots. */
 @ApiStatus.Internal
 public final class Ownership {
-  /** What one term needs of the journal. */
-  public interface Terms {
-    RecordQueue queue(long term, RecordQueue.Submission submission);
-
-    Snapshots snapshots(RecordQueue queue, EntryReplay replayed) throws IOException;
-
-    /** An entry was not stored. */
-    void lost(Ownership term, Throwable why);
-  }
-
   private final RaftServer.Division division;
-  private final Terms terms;
+  private final HandOver handOver;
   private final ClientId client = ClientId.randomId();
   private final ReplicatedLog.Term term;
   private final LeaderTerm journal;
   private final Snapshots snapshots;
   private long calls; // belongs to the thread that submits the one entry
 
-  /** @param replayed what was read before the term */
-  public Ownership(RaftServer.Division division, ReplicatedLog.Term term, Terms terms, LogHead head,
-      EntryReplay replayed)
-      throws IOException {
+  /** @param snapshots makes those of the term */
+  Ownership(RaftServer.Division division, ReplicatedLog.Term term, JournalDisk disk, HandOver handOver,
+      CheckedFunction<RecordQueue, Snapshots, IOException> snapshots) throws IOException {
     this.division = division;
     this.term = term;
-    this.terms = terms;
-    journal = new LeaderTerm(head, submission -> terms.queue(term.number(), submission), this::submit,
+    this.handOver = handOver;
+    journal = new LeaderTerm(disk.head(), submission -> disk.queue(term.number(), submission), this::submit,
         System::nanoTime, VoterSettings.leastElectionMs());
-    snapshots = terms.snapshots(journal.queue(), replayed);
+    this.snapshots = snapshots.apply(journal.queue());
   }
 
   public ReplicatedLog.Term term() {
@@ -55,10 +44,6 @@ public final class Ownership {
 
   public LeaderTerm journal() {
     return journal;
-  }
-
-  public RecordQueue queue() {
-    return journal.queue();
   }
 
   public Snapshots snapshots() {
@@ -73,11 +58,11 @@ public final class Ownership {
     try { // the server has the same method, but it blocks a thread for each request
       ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request).whenComplete((reply, failure) -> {
         if (failure != null || !reply.isSuccess()) {
-          terms.lost(this, failure != null ? failure : reply.getException());
+          handOver.afterLoss(this, failure != null ? failure : reply.getException());
         }
       });
     } catch (IOException e) {
-      terms.lost(this, e);
+      handOver.afterLoss(this, e);
     }
   }
 

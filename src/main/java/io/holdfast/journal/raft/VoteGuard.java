@@ -36,7 +36,7 @@ public final class VoteGuard {
    * @param nanos the clock, as {@code System.nanoTime}
    * @param stored the last entry that the disk of this voter has
    */
-  public VoteGuard(long quietMs, LongSupplier nanos, LongSupplier stored) {
+  VoteGuard(long quietMs, LongSupplier nanos, LongSupplier stored) {
     this.quietNs = quietMs * 1_000_000;
     this.nanos = nanos;
     this.stored = stored;
@@ -51,9 +51,14 @@ public final class VoteGuard {
     next = new Candidate(ByteString.copyFromUtf8(voter), ownersTerm);
   }
 
+  /** For how long this voter still gives nobody a vote; not positive if it would give one now. */
+  long quietForNs() {
+    return quietNs - (nanos.getAsLong() - heardNs);
+  }
+
   boolean refuses(RequestVoteRequestProto vote) {
     Candidate allowed = next;
-    return !vote.getPreVote() && nanos.getAsLong() - heardNs < quietNs
+    return !vote.getPreVote() && quietForNs() > 0
         && !(vote.getCandidateTerm() == allowed.term + 1
             && vote.getServerRequest().getRequestorId().equals(allowed.voter));
   }

@@ -19,7 +19,7 @@ public final class VoterAddresses {
   }
 
   /** A voter as Raft knows it. */
-  public static RaftPeer peer(String id) {
+  static RaftPeer peer(String id) {
     return RaftPeer.newBuilder().setId(id).setAddress(SCHEME + ":///" + id).build();
   }
 
@@ -29,7 +29,7 @@ public final class VoterAddresses {
   }
 
   /** Null if the voter has not been in the cluster since this process started. */
-  public static InetSocketAddress of(String id) {
+  static InetSocketAddress of(String id) {
     return ADDRESSES.get(id);
   }
 }

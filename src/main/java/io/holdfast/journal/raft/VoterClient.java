@@ -44,8 +44,7 @@ final class VoterClient {
   byte[] ask(FrameKind kind, byte[] request) throws IOException {
     VoterFrame reply;
     try {
-      VoterConnection kept = idle.getAndSet(null);
-      reply = exchange(kept == null ? connect() : kept, kind, request);
+      reply = exchange(kind, request);
     } catch (IOException e) { // Ratis would take a SocketTimeoutException for an interruption, and stop for good
       throw new IOException("the voter at " + address.get() + " does not answer: " + e, e);
     }
@@ -53,6 +52,21 @@ final class VoterClient {
       throw new IOException(new String(reply.body(), StandardCharsets.UTF_8));
     }
     return reply.body();
+  }
+
+  /** A connection between followers may have ended long ago. Ratis repeats entries soon, but a vote only next round. */
+  private VoterFrame exchange(FrameKind kind, byte[] request) throws IOException {
+    VoterConnection kept = idle.getAndSet(null);
+    try {
+      if (kept != null) {
+        return exchange(kept, kind, request);
+      }
+    } catch (IOException stale) {
+      if (kind != FrameKind.VOTE) {
+        throw stale;
+      }
+    }
+    return exchange(connect(), kind, request);
   }
 
   private VoterFrame exchange(VoterConnection connection, FrameKind kind, byte[] request) throws IOException {

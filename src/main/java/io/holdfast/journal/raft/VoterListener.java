@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -37,6 +38,7 @@ final class VoterListener {
   private final SSLContext tls;
   private final LongSupplier nanos;
   private final Responder responder;
+  private final Consumer<FrameKind> whenClosed;
   private final ServerSocketChannel socket;
   private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
@@ -44,13 +46,15 @@ final class VoterListener {
 
   /**
    * @param address with port 0 for any free one
+   * @param whenClosed gets the kind of the last request of each connection that ends after one
    * @throws BadJournal if the port is taken
    */
-  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Responder responder)
-      throws IOException {
+  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Responder responder,
+      Consumer<FrameKind> whenClosed) throws IOException {
     this.tls = tls;
     this.nanos = nanos;
     this.responder = responder;
+    this.whenClosed = whenClosed;
     socket = ServerSocketChannel.open();
     try { // the connections of a killed process linger for a minute
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, MOST_CONNECTIONS * 2);
@@ -84,15 +88,21 @@ final class VoterListener {
   }
 
   private void serve(VoterConnection connection) {
+    FrameKind last = null;
     try {
       connection.shakeHands(tls, false);
       while (socket.isOpen()) {
-        answer(connection, connection.read());
+        VoterFrame request = connection.read();
+        last = request.kind();
+        answer(connection, request);
       }
     } catch (IOException | InterruptedException over) {
       // a voter connects again, and a stranger is not worth a line
     } finally {
       end(connection);
+    }
+    if (last != null) {
+      whenClosed.accept(last);
     }
   }
 

@@ -2,18 +2,25 @@ package io.holdfast.journal.raft;
 
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.snapshot.FollowerSnapshots;
+import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.RecordQueue;
+import io.holdfast.journal.write.ReplicatedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -41,39 +48,21 @@ import org.slf4j.LoggerFactory;
 public final class VoterLog extends BaseStateMachine implements StateMachineStorage {
   private static final Logger log = LoggerFactory.getLogger(VoterLog.class);
 
-  /** What happens to the log. */
-  public interface Events {
-    /** Begins the term of this host. */
-    Ownership begin(RaftServer.Division division, long term, EntryReplay replayed) throws IOException;
-
-    /** The owner's batch is stored at this place. */
-    void stored(Ownership owner, RecordQueue.Batch batch, TermIndex at);
-
-    /** The log says that this host votes, so from now on there must be a log. */
-    void isVoter() throws IOException;
-
-    /** An entry of another owner was replayed, or one without records. */
-    void followed(EntryReplay replayed);
-
-    /** The log could not be written, so Ratis writes nothing more to it. Called on any thread. */
-    void failed(Throwable why);
-
-    /** The log has something that this host cannot read, so it applies nothing more. */
-    void unreadable(Throwable why);
-
-    /** Writes a snapshot of what was replayed. Blocks. */
-    void writeSnapshot(TermIndex from) throws IOException;
-  }
-
   private interface Reading {
     void run() throws IOException;
   }
 
+  private final JournalDisk disk;
   private final LogFiles files;
   private final Replica replica;
-  private final Events events;
+  private final VoterServer server;
+  private final HandOver handOver;
+  private final LogRepair repair;
   private final Executor worker;
+  private final Runnable whenVoter;
+  private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
   private EntryReplay replay;
+  private FollowerSnapshots snapshots;
   private boolean unreadable;
   private volatile RaftLog entries; // null until it is needed
   private volatile SnapshotInfo latest; // null if there is none
@@ -81,16 +70,24 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private volatile Ownership owner; // null while another host owns the log; written under the lock
   private volatile CompletableFuture<Void> forgetting; // what this host did as an owner; null if there is nothing
 
-  /** @param worker runs what forgets the objects of an owner */
-  public VoterLog(LogFiles files, Replica replica, Events events, Executor worker) {
-    this.files = files;
+  /**
+   * @param worker runs what forgets the objects of an owner
+   * @param whenVoter runs when the log says that this host votes
+   */
+  public VoterLog(JournalDisk disk, Replica replica, VoterServer server, HandOver handOver, LogRepair repair,
+      Executor worker, Runnable whenVoter) {
+    this.disk = disk;
+    files = disk.files();
     this.replica = replica;
-    this.events = events;
+    this.server = server;
+    this.handOver = handOver;
+    this.repair = repair;
     this.worker = worker;
+    this.whenVoter = whenVoter;
   }
 
   /** The term of this host; null while another host owns the log. Callable from any thread. */
-  public Ownership owner() {
+  Ownership owner() {
     return owner;
   }
 
@@ -105,11 +102,17 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private void replaySnapshot() throws IOException {
     replica.begin();
     lookForSnapshot();
-    replay = new EntryReplay(files, replica::replay, read -> { });
-    TermIndex at = replay.snapshot();
+    TermIndex at = replayAnew();
     if (at != null) {
       setLastAppliedTermIndex(at);
     }
+  }
+
+  /** @return the entry at which the snapshot stands; null if there is none */
+  private TermIndex replayAnew() throws IOException {
+    replay = new EntryReplay(files, replica::replay, read -> { });
+    snapshots = new FollowerSnapshots(disk, replica, replay, server.transport().candidacy()::mayLead);
+    return replay.snapshot();
   }
 
   /** Replays everything up to the last applied entry, if this host has owned the log since it was last replayed. */
@@ -121,8 +124,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     running.join();
     forgetting = null;
     long last = getLastAppliedTermIndex().getIndex();
-    replay = new EntryReplay(files, replica::replay, read -> { });
-    TermIndex at = replay.snapshot();
+    TermIndex at = replayAnew();
     RaftLog entries = division().getRaftLog();
     for (long index = at == null ? 0 : at.getIndex() + 1; index <= last; index++) {
       LogEntryProto entry = entries.get(index);
@@ -135,7 +137,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   }
 
   /** The last entry that the disk has. Called for each entry of another owner, on any thread. */
-  public long lastOnDisk() {
+  long lastOnDisk() {
     RaftLog known = entries;
     if (known == null) {
       try {
@@ -161,10 +163,12 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       RecordQueue.Batch own = now == null ? null : now.stored(entry);
       updateLastAppliedTermIndex(TermIndex.valueOf(entry));
       if (own != null) {
-        events.stored(now, own, TermIndex.valueOf(entry));
+        now.snapshots().written(own, TermIndex.valueOf(entry));
       } else {
         replay.entry(entry);
-        events.followed(replay);
+        if (snapshots.isDue()) {
+          server.shorten();
+        }
       }
     });
     return CompletableFuture.completedFuture(Message.EMPTY);
@@ -178,7 +182,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       }
     } catch (IOException | RuntimeException | Error e) {
       unreadable = true;
-      events.unreadable(e);
+      repair.cannotRead(e);
     }
   }
 
@@ -201,13 +205,8 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
-    if (voters.getPeersList().stream().noneMatch(peer -> peer.getId().equals(getId().toByteString()))) {
-      return; // this host is about to get a vote, or has lost it
-    }
-    try {
-      events.isVoter();
-    } catch (IOException e) {
-      throw new IllegalStateException("the file journal.json cannot be written", e);
+    if (voters.getPeersList().stream().anyMatch(peer -> peer.getId().equals(getId().toByteString()))) {
+      whenVoter.run(); // else this host is about to get a vote, or has lost it
     }
   }
 
@@ -215,16 +214,32 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     if (!leads || owner != null) {
       return false;
     }
-    owner = events.begin(division(), newTerm, replay);
+    disk.head().follow(replay.protocol(), replay.numbers());
+    owner = new Ownership(division(), new ReplicatedLog.Term(newTerm, server.transport().candidacy().phases()), disk,
+        handOver, queue -> new Snapshots(disk, replay, replica, queue, done -> {
+          server.shorten();
+          done.run();
+        }));
     return true;
   }
 
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-    events.failed(cause);
+    server.transport().failWaiting();
+    if (!hasFailed.getAndSet(true)) {
+      repair.cannotWrite(cause);
+    }
   }
 
   // ---------------------------------------------------------------- who owns the log
+
+  /** Called on any thread, with locks of Ratis. */
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId own, RaftPeerId leader) {
+    if (leader.equals(own.getPeerId())) {
+      server.transport().candidacy().won();
+    }
+  }
 
   @Override
   public synchronized void notifyLeaderReady() {
@@ -292,7 +307,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       return RaftLog.INVALID_LOG_INDEX;
     }
     if (owner == null) {
-      events.writeSnapshot(replay.whole());
+      snapshots.write();
     }
     lookForSnapshot();
     return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();

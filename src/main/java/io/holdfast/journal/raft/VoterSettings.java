@@ -36,7 +36,7 @@ public final class VoterSettings {
   }
 
   /** The shortest election timeout: {@link #LEAST_ELECTION_MS}, unless a test has set a longer one. */
-  public static int leastElectionMs() {
+  static int leastElectionMs() {
     int ms = Integer.getInteger(ELECTION_OF_TESTS, LEAST_ELECTION_MS);
     if (ms < LEAST_ELECTION_MS || ms > MOST_ELECTION_OF_TESTS_MS) {
       throw new IllegalArgumentException(ELECTION_OF_TESTS + " is " + ms + "; use " + LEAST_ELECTION_MS + " to "
@@ -52,7 +52,7 @@ public final class VoterSettings {
    * steps down. That is never needed: the others depose an owner that is away, and its lease ends by the clock. Each
    * log reads it again, as the time for which a former owner asks for no votes. That must be short.
    */
-  public static RaftServer voter(String id, Path directory, VoterTransport transport, StateMachine.Registry logs)
+  static RaftServer voter(String id, Path directory, VoterTransport transport, StateMachine.Registry logs)
       throws IOException {
     RaftProperties settings = voter(directory);
     return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setProperties(settings)

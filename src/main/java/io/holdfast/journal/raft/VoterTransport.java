@@ -8,10 +8,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,6 +31,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
@@ -70,22 +75,38 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final Map<String, VoterClient> clients = new ConcurrentHashMap<>(); // by the id of the voter
   private final ScheduledExecutorService watchdog =
       Executors.newSingleThreadScheduledExecutor(JournalThreads.named("voter-watchdog"));
-  private RaftServer server;
+  private final Candidacy candidacy;
+  private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
 
   /**
    * @param address where this voter listens; with port 0 at any free one
    * @param addresses where the voter with an id listens now; null if that is not known
    */
-  public VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard,
+  VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard,
       Function<String, InetSocketAddress> addresses) {
     this.address = address;
     this.guard = guard;
     this.addresses = addresses;
     tls = identity.sslContext();
+    candidacy = new Candidacy(guard, this::division, this::connectAhead, watchdog);
   }
 
-  /** Lets a server with the {@linkplain RatisSettings#voter settings of a voter} use this transport. */
+  Candidacy candidacy() {
+    return candidacy;
+  }
+
+  /** The log of the server; empty if it follows none. */
+  Optional<RaftServer.Division> division() {
+    try {
+      Iterator<RaftGroupId> groups = server == null ? Collections.emptyIterator() : server.getGroupIds().iterator();
+      return groups.hasNext() ? Optional.of(server.getDivision(groups.next())) : Optional.empty();
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** Lets a server with the {@linkplain VoterSettings#voter settings of a voter} use this transport. */
   Parameters parameters() {
     Parameters parameters = new Parameters();
     parameters.put(OfVoters.class.getName(), this, VoterTransport.class);
@@ -112,7 +133,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void start() throws IOException {
-    listener = new VoterListener(address, tls, System::nanoTime, this::answer);
+    listener = new VoterListener(address, tls, System::nanoTime, this::answer, this::closed);
     watchdog.scheduleWithFixedDelay(() -> clients.values().forEach(VoterClient::endSilent), WATCH_EVERY_MS,
         WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
   }
@@ -124,7 +145,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void close() throws IOException {
-    watchdog.shutdown();
+    watchdog.shutdownNow();
     clients.values().forEach(VoterClient::close);
     if (listener != null) {
       listener.close();
@@ -135,6 +156,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    candidacy.asks();
     return RequestVoteReplyProto.parseFrom(ask(FrameKind.VOTE, request.getServerRequest(), request));
   }
 
@@ -189,7 +211,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   // ---------------------------------------------------------------- requests of the others
 
   /** The log has failed or was closed. Ratis then never answers some entries that were on their way to the disk. */
-  public void failWaiting() {
+  void failWaiting() {
     VoterListener started = listener;
     if (started != null) {
       started.failWaiting();
@@ -200,7 +222,9 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     switch (request.kind()) {
       case ENTRIES -> {
         AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.body());
-        return ((RaftServerAsynchronousProtocol) addressee(entries.getServerRequest())) // saves a thread
+        RaftServer.Division own = addressee(entries.getServerRequest());
+        candidacy.heard();
+        return ((RaftServerAsynchronousProtocol) own) // saves a thread
             .appendEntriesAsync(entries).thenCompose(reply -> guard.allows(reply)
                 ? CompletableFuture.completedFuture(reply)
                 : CompletableFuture.failedFuture(new IOException("the disk does not have the entry yet")));
@@ -211,7 +235,11 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
         if (guard.refuses(vote)) {
           throw new IOException("there may be an owner");
         }
-        return CompletableFuture.completedFuture(server.requestVote(vote));
+        RequestVoteReplyProto reply = server.requestVote(vote);
+        if (reply.getServerReply().getSuccess()) {
+          candidacy.granted(vote.getPreVote());
+        }
+        return CompletableFuture.completedFuture(reply);
       }
       case ELECTION -> {
         StartLeaderElectionRequestProto election = StartLeaderElectionRequestProto.parseFrom(request.body());
@@ -221,10 +249,21 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       case SNAPSHOT -> {
         InstallSnapshotRequestProto part = InstallSnapshotRequestProto.parseFrom(request.body());
         addressee(part.getServerRequest());
+        candidacy.heard();
         return CompletableFuture.supplyAsync(() -> install(part),
             task -> JournalThreads.named("voter-snapshot").newThread(task).start());
       }
       default -> throw new IOException(request.kind() + " is no request");
+    }
+  }
+
+  private void closed(FrameKind lastRequest) {
+    try {
+      if (lastRequest == FrameKind.ENTRIES) {
+        watchdog.execute(candidacy::suspect);
+      }
+    } catch (RejectedExecutionException stopping) {
+      // this voter has closed the connection itself
     }
   }
 

@@ -2,14 +2,13 @@ package io.holdfast.journal.snapshot;
 
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.JournalRecord.Made;
-import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
-import io.holdfast.journal.write.DiskRoom;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -21,10 +20,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +31,7 @@ import org.slf4j.LoggerFactory;
  * comes, with the number of its latest fact. So a snapshot may contain facts that are not yet stored. It is put to use
  * only once they are.
  */
-@ApiStatus.Internal
-public final class SnapshotRun {
+final class SnapshotRun {
   private static final Logger log = LoggerFactory.getLogger(SnapshotRun.class);
 
   /** About what a file needs beside the content of an object, and of a fact. */
@@ -57,12 +54,9 @@ public final class SnapshotRun {
     void run() throws IOException;
   }
 
-  private final LogFiles files;
+  private final JournalDisk disk;
   private final Replica replica;
   private final Supplier<Future<Void>> stored;
-  private final DiskRoom room;
-  private final LogHead head;
-  private final Executor writer;
   private final TermIndex from;
   private final List<Made> broken = new ArrayList<>();
   private final Promise<Long> done = Promise.promise();
@@ -71,41 +65,61 @@ public final class SnapshotRun {
   private Replica.Capture objects;
   private long taken; // of the disk, as far as the room knows
   private long counted; // about the size of the snapshot so far
+  private volatile boolean abandoned; // written under the lock
   private boolean onlyCounts; // the room has run out; the rest is measured, to say how much is needed
 
   /**
    * @param stored waits until all facts so far are stored
-   * @param head what each entry says
-   * @param writer runs what writes files
    * @param from the log entry at which the snapshot stands
    */
-  public SnapshotRun(LogFiles files, Replica replica, Supplier<Future<Void>> stored, DiskRoom room, LogHead head,
-      Executor writer, TermIndex from) {
-    this.files = files;
+  SnapshotRun(JournalDisk disk, Replica replica, Supplier<Future<Void>> stored, TermIndex from) {
+    this.disk = disk;
     this.replica = replica;
     this.stored = stored;
-    this.room = room;
-    this.head = head;
-    this.writer = writer;
     this.from = from;
   }
 
   /** Returns the size of the snapshot. */
-  public Future<Long> run() {
+  Future<Long> run() {
     onWriter(() -> {
-      unfinished = files.unfinishedSnapshot(from);
-      out = new SnapshotFile.Output(unfinished, from.getTerm(), head);
-      for (StoredRecord record : replica.sessions()) {
+      List<StoredRecord> sessions = begin();
+      unfinished = disk.files().unfinishedSnapshot(from);
+      out = new SnapshotFile.Output(unfinished, from.getTerm(), disk.head());
+      for (StoredRecord record : sessions) {
         out.add(record);
       }
-      objects = replica.capture();
       next();
     });
     return done.future();
   }
 
+  /** Gives the snapshot up, unless it is complete. When this returns, the replica is not read any more. */
+  synchronized void abandon() {
+    abandoned = true;
+  }
+
+  private void requireWanted() {
+    if (abandoned) {
+      throw new CancellationException();
+    }
+  }
+
+  private synchronized List<StoredRecord> begin() {
+    requireWanted();
+    List<StoredRecord> sessions = replica.sessions();
+    objects = replica.capture();
+    return sessions;
+  }
+
+  private synchronized void putToUse() throws IOException {
+    requireWanted();
+    out.close();
+    LogFiles.finishSnapshot(unfinished);
+    done.complete(out.written());
+  }
+
   private void onWriter(FileTask step) {
-    writer.execute(() -> {
+    disk.snapshotter().execute(() -> {
       try {
         step.run();
       } catch (IOException | RuntimeException | Error e) {
@@ -114,7 +128,8 @@ public final class SnapshotRun {
     });
   }
 
-  private void next() {
+  private synchronized void next() {
+    requireWanted();
     objects.next().onComplete(next -> onWriter(() -> {
       if (next.failed()) {
         giveUp(next.cause());
@@ -128,9 +143,7 @@ public final class SnapshotRun {
           if (kept.failed()) {
             giveUp(kept.cause());
           } else {
-            out.close();
-            LogFiles.finishSnapshot(unfinished);
-            done.complete(out.written());
+            putToUse();
           }
         }));
       } else {
@@ -161,10 +174,11 @@ public final class SnapshotRun {
 
   /** The free space is measured too rarely for a file that grows this fast. Without room, the file goes at once. */
   private boolean hasRoom() throws IOException {
+    requireWanted();
     if (!onlyCounts) {
-      room.taken(out.written() - taken);
+      disk.room().taken(out.written() - taken);
       taken = out.written();
-      if (!room.forLess()) {
+      if (!disk.room().forLess()) {
         onlyCounts = true;
         discard();
       }
@@ -189,7 +203,7 @@ public final class SnapshotRun {
       Map<Long, StoredObject> stored = new LinkedHashMap<>();
       broken.forEach(made -> stored.put(made.incarnation(), new StoredObject(made)));
       try {
-        long last = JournalWalk.replay(files, from.getIndex(), entry -> { }, record -> {
+        long last = JournalWalk.replay(disk.files(), from.getIndex(), entry -> { }, record -> {
           StoredObject object = stored.get(record.incarnation());
           if (object != null) {
             object.add(record);

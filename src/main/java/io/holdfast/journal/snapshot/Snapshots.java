@@ -1,16 +1,17 @@
 package io.holdfast.journal.snapshot;
 
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
-import io.holdfast.journal.files.LogFiles;
-import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.files.FileCopy;
+import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.RecordQueue;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -30,13 +31,10 @@ public final class Snapshots {
 
   private static final int REST = 10;
 
-  private final JournalOptions options;
-  private final LogFiles files;
+  private final JournalDisk disk;
+  private final DiskRoom room;
   private final Replica replica;
   private final RecordQueue queue;
-  private final DiskRoom room;
-  private final LogHead head;
-  private final Executor writer;
   private final Consumer<Runnable> shortener;
 
   // of the log since the latest snapshot; changed by the log's writer
@@ -44,6 +42,7 @@ public final class Snapshots {
   private long bytes;
   private long records;
   private volatile long snapshotBytes; // the size of the latest snapshot
+  private volatile long stored; // the last entry that the queue has written
   private final AtomicBoolean busy = new AtomicBoolean();
   private volatile boolean grown; // since the latest try
   private volatile long neededBytes; // free, for the snapshot that found no room; 0 if there is none
@@ -51,45 +50,47 @@ public final class Snapshots {
 
   /**
    * @param replayed what was read before
-   * @param head what each entry says
-   * @param writer runs what writes and deletes files
    * @param shortener deletes what a new snapshot replaces, then runs what it was given
    */
-  public Snapshots(JournalOptions options, LogFiles files, EntryReplay replayed, Replica replica, RecordQueue queue,
-      DiskRoom room, LogHead head, Executor writer, Consumer<Runnable> shortener) throws IOException {
-    this.options = options;
-    this.files = files;
+  public Snapshots(JournalDisk disk, EntryReplay replayed, Replica replica, RecordQueue queue,
+      Consumer<Runnable> shortener) throws IOException {
+    this.disk = disk;
+    room = disk.room();
     this.replica = replica;
     this.queue = queue;
-    this.room = room;
-    this.head = head;
-    this.writer = writer;
     this.shortener = shortener;
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
     grown = bytes > 0;
-    Path latest = files.snapshot();
+    Path latest = disk.files().snapshot();
     snapshotBytes = latest == null ? 0 : Files.size(latest);
-    files.deleteOldSnapshots();
+    disk.files().deleteOldSnapshots();
   }
 
   /**
    * By how many bytes the log grows before the next snapshot. At a fixed distance, data that keeps growing would be
    * written again and again, at a quadratic cost.
    */
-  public static long dueAfter(JournalOptions options, long latestSnapshotBytes) {
+  static long dueAfter(JournalOptions options, long latestSnapshotBytes) {
     return Math.max(options.getSnapshotBytes(), latestSnapshotBytes);
   }
 
-  /** The log has got another entry. Begins a snapshot if it is time for one. */
+  /** Copies what is stored, everything included that was appended before. */
+  public Future<JournalCopy> copy() {
+    return FileCopy.of(disk, queue.barrier(), () -> stored);
+  }
+
+  /** The log has stored a batch. Answers its records, and begins a snapshot if it is time for one. */
   public void written(RecordQueue.Batch batch, TermIndex at) {
+    stored = at.getIndex();
+    batch.kept();
     if (!batch.endsAmidRecord()) {
       whole = at;
     }
     bytes += batch.entry().length;
     records += batch.records();
     grown = true;
-    if ((bytes >= dueAfter(options, snapshotBytes) || records >= options.getSnapshotRecords())
+    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || records >= disk.options().getSnapshotRecords())
         && queue.isOpen() && busy.compareAndSet(false, true)) {
       bytes = 0;
       records = 0;
@@ -98,11 +99,12 @@ public final class Snapshots {
   }
 
   /**
-   * Shortens the log early if the disk is nearly full: dropped data takes space until then. Called regularly. A try
-   * writes as much as there is room for, so the next one waits ten times as long as it took. A snapshot that found no
-   * room is made as soon as there is enough.
+   * Lets the queue go on if there is room again. Shortens the log early if the disk is nearly full: dropped data takes
+   * space until then. Called regularly. A try writes as much as there is room for, so the next one waits ten times as
+   * long as it took. A snapshot that found no room is made as soon as there is enough.
    */
   public void makeRoom() {
+    queue.goOn();
     boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
     if (mayFit && System.nanoTime() - restUntilNs >= 0 && queue.isOpen() && busy.compareAndSet(false, true)) {
       make();
@@ -114,13 +116,13 @@ public final class Snapshots {
     long beganNs = System.nanoTime();
     long free = room.bytes();
     try {
-      new SnapshotRun(files, replica, queue::barrier, room, head, writer, whole).run().onComplete(done -> {
+      new SnapshotRun(disk, replica, queue::barrier, whole).run().onComplete(done -> {
         long nowNs = System.nanoTime();
         restUntilNs = nowNs + REST * (nowNs - beganNs);
         if (done.succeeded()) {
           snapshotBytes = done.result();
           neededBytes = 0;
-          writer.execute(() -> shortener.accept(() -> busy.set(false)));
+          disk.snapshotter().execute(() -> shortener.accept(() -> busy.set(false)));
         } else {
           if (done.cause() instanceof SnapshotRun.NoRoom noRoom) {
             lacksRoom(free, noRoom.snapshotBytes);

@@ -61,13 +61,16 @@ class RatisBehaviourTest {
     private volatile long applied;
     private volatile long hides = Long.MAX_VALUE; // the last entry that its disk seems to have
     private volatile CompletableFuture<Void> deposed = new CompletableFuture<>();
+    private volatile String cannotReach = "";
+    private VoterTransport transport;
     private RaftServer server;
 
     void start(long quietMs) throws IOException {
       VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
           .getFlushIndex()));
-      server = VoterSettings.voter(id, directory.resolve(id), new VoterTransport(new InetSocketAddress("127.0.0.1", 0),
-          IDENTITY, guard, other -> silent ? null : VoterAddresses.of(other)), any -> new State());
+      transport = new VoterTransport(new InetSocketAddress("127.0.0.1", 0), IDENTITY, guard,
+          other -> silent || other.equals(cannotReach) ? null : VoterAddresses.of(other));
+      server = VoterSettings.voter(id, directory.resolve(id), transport, any -> new State());
       server.start();
       VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
           .getPort()));
@@ -200,6 +203,48 @@ class RatisBehaviourTest {
     assertThat(await("another entry", write(leader)).isSuccess()).isTrue();
     assertThat(leader.term()).isEqualTo(term);
     assertThat(leader.deposed).isNotDone();
+  }
+
+  /** The timeouts of Ratis are far longer than the guard's here, so only the hint can end the wait this early. */
+  @LongTest
+  @Test
+  @StartsCluster(electionTimeoutMs = 3_000)
+  void whenTheLeadersConnectionsCloseAnElectionWaitsForTheGuardAndNoLonger() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter gone = leaderAtWork();
+    gone.silent = true;
+    gone.transport.close();
+    await("another leader", () -> others(gone).stream().anyMatch(Voter::leads));
+    Voter next = others(gone).stream().filter(Voter::leads).findFirst().orElseThrow();
+    assertThat(next.transport.candidacy().phases()).singleElement().satisfies(silence -> assertThat(silence.ms())
+        .isBetween((long) VoterSettings.LEAST_ELECTION_MS, 2_999L));
+  }
+
+  @LongTest
+  @Test
+  @StartsCluster(electionTimeoutMs = 2_000)
+  void aWrongHintDoesNotDeposeALeader() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leaderAtWork();
+    long term = leader.term();
+    Voter cutOff = others(leader).get(0);
+    leader.cannotReach = cutOff.id;
+    await("the last entry to arrive", () -> leader.applied > cutOff.division().getRaftLog().getNextIndex() + 50);
+    others(leader).forEach(voter -> voter.transport.candidacy().suspect());
+    await("a candidacy", () -> cutOff.division().getInfo().getLeaderId() == null);
+    await("its last turn", () -> !cutOff.transport.candidacy().mayLead());
+    leader.cannotReach = "";
+    long last = await("another entry", write(leader)).getLogIndex();
+    await("that entry everywhere", () -> cutOff.applied >= last);
+    assertThat(voters).extracting(Voter::term).containsOnly(term);
+    assertThat(leader.deposed).isNotDone();
+  }
+
+  private Voter leaderAtWork() throws Exception {
+    Voter leader = leader();
+    writeAgainAndAgain(leader);
+    await("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
+    return leader;
   }
 
   /** If this fails, Ratis keeps Raft's rule by itself, and {@link VoteGuard} can go. */

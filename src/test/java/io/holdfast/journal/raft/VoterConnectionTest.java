@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -32,6 +34,7 @@ class VoterConnectionTest {
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile Supplier<CompletableFuture<Void>> disk = () -> CompletableFuture.completedFuture(null);
+  private final BlockingQueue<FrameKind> closed = new LinkedBlockingQueue<>();
   private VoterListener listener;
   private VoterClient client;
 
@@ -44,7 +47,7 @@ class VoterConnectionTest {
     listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0), OURS, nanos::get, request -> {
       requests.incrementAndGet();
       return disk.get().thenApply(written -> BytesValue.of(ByteString.copyFrom(request.body())));
-    });
+    }, closed::add);
     client = new VoterClient(listener::address, OURS, nanos::get);
   }
 
@@ -125,6 +128,23 @@ class VoterConnectionTest {
     client.whenBusy(listener::failWaiting);
     assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("the log has failed or was closed");
     aVoterWithASlowDiskSaysThatItLives();
+  }
+
+  @Test
+  void theListenerTellsWhatAConnectionCarriedWhenItCloses() throws Exception {
+    assertEchoes(1);
+    assertThat(closed).isEmpty();
+    client.close();
+    assertThat(closed.take()).isEqualTo(FrameKind.ENTRIES);
+  }
+
+  @Test
+  void aRequestForAVoteSurvivesAConnectionThatEndedMeanwhile() throws IOException {
+    assertEchoes(1);
+    listener.close();
+    listener = new VoterListener(listener.address(), OURS, nanos::get,
+        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFromUtf8("yes"))), closed::add);
+    assertThat(client.ask(FrameKind.VOTE, new byte[1])).isNotEmpty();
   }
 
   @Test

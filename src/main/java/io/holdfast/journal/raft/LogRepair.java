@@ -1,0 +1,125 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.write.JournalThreads;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Knows why a voter cannot write or read its log, and opens the log again when its disk works. Thread-safe. */
+@ApiStatus.Internal
+public final class LogRepair {
+  private static final Logger log = LoggerFactory.getLogger(LogRepair.class);
+  /** How long after a failure the disk is tried again. */
+  private static final long TRY_AGAIN_MS = 1_000;
+
+  private final JournalDisk disk;
+  private final VoterServer server;
+  private final HandOver handOver;
+  private final Executor worker;
+  private final AtomicReference<Throwable> failure = new AtomicReference<>(); // of a write; null if the log works
+  private volatile long failedNs; // when that was, or when the disk was tried last
+  private volatile boolean reopening;
+  private volatile String unreadable; // why the log cannot be read; null if it can be
+
+  /** @param worker the one thread that opens and closes the log */
+  public LogRepair(JournalDisk disk, VoterServer server, HandOver handOver, Executor worker) {
+    this.disk = disk;
+    this.server = server;
+    this.handOver = handOver;
+    this.worker = worker;
+  }
+
+  public boolean hasFailed() {
+    return failure.get() != null;
+  }
+
+  /** The log was closed on purpose, and must stay so. */
+  public void forget() {
+    failure.set(null);
+  }
+
+  public Optional<String> problem() {
+    Throwable why = failure.get();
+    return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
+        : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
+        : disk.room().forCalls() ? Optional.empty() : Optional.of("its disk is full");
+  }
+
+  public Optional<String> unreadable() {
+    return Optional.ofNullable(unreadable);
+  }
+
+  /** The log could not be written, so Ratis writes nothing more to it. */
+  void cannotWrite(Throwable why) {
+    failedNs = System.nanoTime();
+    if (failure.getAndSet(why) == null) {
+      log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
+          + "disk works and has room; then it completes the copy by itself", disk.files().directory(),
+          why.getMessage());
+    }
+    disk.patient().execute(() -> { // it cannot store what it would promise as an owner
+      try {
+        server.standForNoElection();
+        handOver.toAnybody();
+      } catch (IOException e) {
+        log.warn("this host may still become the owner of the objects, though it cannot store them: {}",
+            e.getMessage());
+      }
+    });
+  }
+
+  /** The log has something that this host cannot read, so it applies nothing more. */
+  void cannotRead(Throwable why) {
+    unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();
+    failure.set(why);
+    log.error("the log cannot be read, so this host stops to follow it: {}. If its version is right, run 'holdfast "
+        + "journal check', or remove it from the cluster and add it again with an empty data directory", unreadable);
+    log.debug("the log cannot be read", why);
+    JournalThreads.call(worker, () -> { // else it could become the owner of objects that it does not have
+      server.removeGroup();
+      return null;
+    }).onFailure(e -> log.debug("the log was closed already", e));
+  }
+
+  /** Called regularly. */
+  public void tryAgain() {
+    if (hasFailed() && unreadable == null && !reopening && System.nanoTime() - failedNs > TRY_AGAIN_MS * 1_000_000) {
+      reopening = true;
+      worker.execute(this::reopen);
+    }
+  }
+
+  /** Ratis writes nothing more to a log after one failed write, so the log is closed and read again. */
+  private void reopen() {
+    LogFiles files = disk.files();
+    try {
+      if (server.info().isPresent()) {
+        if (!disk.room().forCalls() || !files.canWrite()) {
+          return;
+        }
+        long last = server.lastOnDisk();
+        server.removeGroup();
+        files.cutAfter(last); // the disk may not have kept what it was told to keep after that
+      }
+      files.prepare(true);
+      Throwable mended = failure.get();
+      server.addGroup(List.of());
+      if (failure.compareAndSet(mended, null)) { // else the log that was just opened has failed, too
+        log.info("the disk of {} works again, and this host completes its copy of the objects", files.directory());
+      }
+    } catch (IOException | RuntimeException e) {
+      failure.set(e); // it may be another one now
+    } finally {
+      failedNs = System.nanoTime();
+      reopening = false;
+    }
+  }
+}
