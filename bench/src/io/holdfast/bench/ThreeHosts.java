@@ -111,7 +111,7 @@ public final class ThreeHosts {
   }
 
   /** So many calls under way; the next begins as soon as one is answered. */
-  private static final class Load {
+  static final class Load {
     private final Supplier<Future<Long>> call;
     private final CountDownLatch running;
     private final AtomicLong answers = new AtomicLong();
@@ -139,6 +139,10 @@ public final class ThreeHosts {
       }).onFailure(Throwable::printStackTrace);
     }
 
+    long slowestMs() {
+      return TimeUnit.NANOSECONDS.toMillis(slowestNanos.get());
+    }
+
     void stop() throws InterruptedException {
       stopping = true;
       if (!running.await(1, TimeUnit.MINUTES)) {
@@ -164,7 +168,7 @@ public final class ThreeHosts {
       }
       owner.start().awaitReady();
       load.stop();
-      longest[i] = TimeUnit.NANOSECONDS.toMillis(load.slowestNanos.get());
+      longest[i] = load.slowestMs();
       client.close().toCompletionStage().toCompletableFuture().get();
     }
     Arrays.sort(longest);
