@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class ReleasedUpgradeIT {
+  private static final String RELEASED_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in those jars
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
 
   @TempDir
@@ -162,13 +163,13 @@ class ReleasedUpgradeIT {
 
   private static Package packageOf(Path jar) throws Exception {
     try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      return released.loadClass(Protocol.class.getName()).getPackage();
+      return released.loadClass(RELEASED_PROTOCOL).getPackage();
     }
   }
 
   private static int latestProtocolOf(Path jar) throws Exception {
     try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      Class<?> protocol = released.loadClass(Protocol.class.getName());
+      Class<?> protocol = released.loadClass(RELEASED_PROTOCOL);
       return (int) protocol.getMethod("latest").invoke(protocol.getField("OWN").get(null));
     }
   }
