@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -13,6 +14,8 @@ import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.raft.HandOver;
+import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
@@ -71,14 +74,18 @@ class ClusterJournalTest {
     private volatile long believedRoom = -1; // what it takes for the room on its disk; negative for the truth
 
     Voter(Path disk) {
+      this(disk, 0);
+    }
+
+    Voter(Path disk, int port) {
       this.disk = disk;
       JournalOptions options = new JournalOptions(disk.resolve("journal")).setReserveBytes(1_000)
           .setSnapshotBytes(snapshotBytes);
       journal = ClusterJournal.open(options, new DiskJournal.Surroundings(
           System::currentTimeMillis, () -> believedRoom < 0 ? disk.toFile().getUsableSpace() : believedRoom,
-          Runnable::run, progress -> { }), "127.0.0.1", identity);
-      await(journal.start(replica), "a start");
+          Runnable::run, progress -> { }), "127.0.0.1", port, identity);
       voters.add(this);
+      await(journal.start(replica), "a start");
     }
 
     boolean owns() {
@@ -195,6 +202,28 @@ class ClusterJournalTest {
     await("a complete copy", () -> !voter.owns() && voter.diary().size() == said);
     assertThat(voter.diary()).isEqualTo(IntStream.rangeClosed(1, (int) said).mapToObj(i -> "w".repeat(1_000) + i)
         .toList());
+  }
+
+  @Test
+  void aVoterListensAtItsPortAgainThoughItsConnectionsLinger() throws Exception {
+    start(3);
+    Voter away = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    voters.remove(away);
+    await(away.journal.close(), "the end of a voter");
+    Voter back = new Voter(away.disk, away.journal.port());
+    assertThat(back.journal.port()).isEqualTo(away.journal.port());
+    say(1);
+    awaitCopy(back);
+  }
+
+  @Test
+  void aVoterSaysThatItsPortIsTakenOrDoesNotExist() throws Exception {
+    start(1);
+    int taken = owner().journal.port();
+    assertThatThrownBy(() -> new Voter(directory.resolve("second"), taken)).cause().cause()
+        .isInstanceOf(BadJournal.class).hasMessageContaining("127.0.0.1:" + taken)
+        .hasMessageContaining("stop the program that uses the port");
+    assertThatThrownBy(() -> new Voter(directory.resolve("third"), 65_536)).hasMessageContaining("use 1 to 65535");
   }
 
   @Test
@@ -355,6 +384,37 @@ class ClusterJournalTest {
     await("another attempt", () -> follower.replica.captured > 1);
   }
 
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void aSnapshotDoesNotHoldUpTheNextLeaderAndIsMadeLater() throws Exception {
+    snapshotBytes = 10_000;
+    start(3);
+    Voter gone = owner();
+    List<Voter> followers = voters.stream().filter(voter -> voter != gone).toList();
+    followers.forEach(voter -> voter.replica.stalls = true);
+    say(20);
+    await("two snapshots that do not end", () -> followers.stream().allMatch(voter -> voter.replica.hasStalled));
+    followers.forEach(voter -> voter.replica.stalls = false);
+    voters.remove(gone);
+    await(gone.journal.close(), "the end of the leader");
+    assertThat(owner().diary()).hasSize(20);
+    say(1);
+    await("both snapshots", () -> followers.stream().allMatch(ClusterJournalTest::hasSnapshot));
+  }
+
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void theNextLeaderNamesThePhasesAndHasWaitedForTheLease() throws Exception {
+    start(3);
+    say(1);
+    Voter gone = owner();
+    voters.remove(gone);
+    await(gone.journal.close(), "the end of the leader");
+    List<Phase> phases = owner().journal.ownTerm().orElseThrow().phases();
+    assertThat(phases).extracting(Phase::name).containsExactly("silence", "election", "catching up");
+    assertThat(phases.get(0).ms() + phases.get(1).ms()).isGreaterThanOrEqualTo(1_500);
+  }
+
   private static boolean hasSnapshot(Voter voter) {
     try {
       return new LogFiles(voter.disk.resolve("journal")).snapshot() != null;
@@ -417,7 +477,7 @@ class ClusterJournalTest {
     start(3);
     ListAppender<ILoggingEvent> logged = new ListAppender<>();
     logged.start();
-    Logger log = (Logger) LoggerFactory.getLogger(ClusterJournal.class);
+    Logger log = (Logger) LoggerFactory.getLogger(HandOver.class);
     log.addAppender(logged);
     try {
       handOverAmidReads();

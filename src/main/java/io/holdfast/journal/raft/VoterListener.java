@@ -1,10 +1,12 @@
 package io.holdfast.journal.raft;
 
+import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.journal.raft.VoterConnection.VoterFrame;
 import io.holdfast.journal.write.JournalThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -35,17 +38,33 @@ final class VoterListener {
   private final SSLContext tls;
   private final LongSupplier nanos;
   private final Responder responder;
+  private final Consumer<FrameKind> whenClosed;
   private final ServerSocketChannel socket;
+  private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
   private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
 
-  /** Listens at any free port of this address. */
-  VoterListener(String host, SSLContext tls, LongSupplier nanos, Responder responder) throws IOException {
+  /**
+   * @param address with port 0 for any free one
+   * @param whenClosed gets the kind of the last request of each connection that ends after one
+   * @throws BadJournal if the port is taken
+   */
+  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Responder responder,
+      Consumer<FrameKind> whenClosed) throws IOException {
     this.tls = tls;
     this.nanos = nanos;
     this.responder = responder;
-    socket = ServerSocketChannel.open().bind(new InetSocketAddress(host, 0), MOST_CONNECTIONS * 2);
-    JournalThreads.named("voter-accept").newThread(this::accept).start();
+    this.whenClosed = whenClosed;
+    socket = ServerSocketChannel.open();
+    try { // the connections of a killed process linger for a minute
+      socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, MOST_CONNECTIONS * 2);
+    } catch (IOException e) {
+      socket.close();
+      throw new BadJournal("this host cannot listen for the other voters at " + address.getHostString() + ":"
+          + address.getPort() + " (" + e.getMessage() + "); stop the program that uses the port, or choose another "
+          + "address", e);
+    }
+    acceptor.start();
   }
 
   InetSocketAddress address() {
@@ -63,21 +82,27 @@ final class VoterListener {
         connections.add(next);
         JournalThreads.named("voter-answer").newThread(() -> serve(next)).start();
       } catch (IOException closedOrOutOfFiles) {
-        LockSupport.parkNanos(ACCEPT_AGAIN_NS);
+        LockSupport.parkNanos(socket.isOpen() ? ACCEPT_AGAIN_NS : 0);
       }
     }
   }
 
   private void serve(VoterConnection connection) {
+    FrameKind last = null;
     try {
       connection.shakeHands(tls, false);
       while (socket.isOpen()) {
-        answer(connection, connection.read());
+        VoterFrame request = connection.read();
+        last = request.kind();
+        answer(connection, request);
       }
     } catch (IOException | InterruptedException over) {
       // a voter connects again, and a stranger is not worth a line
     } finally {
       end(connection);
+    }
+    if (last != null) {
+      whenClosed.accept(last);
     }
   }
 
@@ -118,6 +143,11 @@ final class VoterListener {
 
   void close() throws IOException {
     socket.close();
+    try {
+      acceptor.join(); // until then the port is taken
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     connections.forEach(this::end);
   }
 }
