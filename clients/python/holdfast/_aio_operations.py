@@ -28,6 +28,12 @@ class ObjectOperations(Proxy):
         call was waiting. Needs a session."""
         return self._call("cancel", call)
 
+    def change_options(self, options: Dict[Any, Any]) -> Answer[Dict[Any, Any]]:
+        """Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+        and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+        BadArguments for an option that cannot change."""
+        return self._call("change_options", options)
+
     def describe(self) -> Answer[Dict[Any, Any]]:
         """Returns the object's name, type, incarnation and options, the number of its facts, and what its type adds.
         'waiting' is the number of waiting callers, without those whose clients have lost their connection."""

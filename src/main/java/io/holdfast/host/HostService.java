@@ -27,7 +27,6 @@ import io.holdfast.object.SharedObject;
 import io.holdfast.overview.Overview;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
@@ -342,13 +341,7 @@ final class HostService implements HostOperations {
         throw new WrongType(other + "has durability=" + CreateOptions.durability(entry.lasts) + ", not "
             + CreateOptions.durability(!entry.lasts) + "; leave the option out, or use another name");
       }
-      wanted.own().entries().forEach((option, value) -> {
-        Value there = object.options().entries().get(option);
-        if (!value.equals(there)) {
-          throw new WrongType(other + "has " + ((StringValue) option).value() + "=" + there + ", not " + value
-              + "; leave the option out, or use another name");
-        }
-      });
+      object.requireOptions(wanted.own());
       return described(object, false);
     });
   }

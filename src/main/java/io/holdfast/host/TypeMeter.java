@@ -5,6 +5,7 @@ import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.micrometer.core.instrument.Counter;
@@ -13,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -93,6 +95,13 @@ final class TypeMeter implements CallMeter {
   @Override
   public void parked(String operation, int more) {
     meter(operation).parked.add(more);
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    Counter.builder("holdfast.losses").description("What objects dropped, or failed to do by themselves")
+        .tags("type", type.name(), "outcome", loss.outcome().name().toLowerCase(Locale.ROOT), "what", loss.what())
+        .register(registry).increment(loss.count());
   }
 
   @Override

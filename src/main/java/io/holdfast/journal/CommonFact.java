@@ -1,5 +1,6 @@
 package io.holdfast.journal;
 
+import io.holdfast.value.DictValue;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -8,7 +9,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public sealed interface CommonFact
-    permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired {
+    permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired,
+    CommonFact.OptionsChanged {
 
   /** A call has shown a new highest fencing token of this lock. */
   record TokenSeen(String lock, long token) implements CommonFact {
@@ -28,5 +30,10 @@ public sealed interface CommonFact
 
   /** The object has expired. This is always its last fact. */
   record Expired() implements CommonFact {
+  }
+
+  /** The object has these options from now on: all of them, also those that stay. */
+  @SinceProtocol(3)
+  record OptionsChanged(DictValue options) implements CommonFact {
   }
 }

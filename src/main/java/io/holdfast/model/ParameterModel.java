@@ -16,6 +16,7 @@ public final class ParameterModel {
   private final Conversion conversion;
   private final Value absent;
   private final boolean waits;
+  private final boolean changeable;
 
   /** @throws IllegalArgumentException when its type can never be a value */
   ParameterModel(Parameter parameter, Conversions conversions, TypeBindings variables) {
@@ -27,6 +28,7 @@ public final class ParameterModel {
       throw new IllegalArgumentException("parameter '" + parameter.getName() + "': " + e.getMessage(), e);
     }
     waits = parameter.getType() == Wait.class;
+    changeable = parameter.isAnnotationPresent(Changeable.class);
     Default given = parameter.getAnnotation(Default.class);
     absent = given != null ? ValueJson.fromText(given.value()) : waits ? Value.none() : null;
   }
@@ -41,6 +43,7 @@ public final class ParameterModel {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
     }
     waits = false;
+    changeable = false;
     absent = null;
   }
 
@@ -67,6 +70,11 @@ public final class ParameterModel {
   /** Returns true if it is of type {@link Wait}. */
   public boolean waits() {
     return waits;
+  }
+
+  /** Returns true if it is an option that is marked {@link Changeable}. */
+  public boolean isChangeable() {
+    return changeable;
   }
 
   Conversion conversion() {

@@ -252,11 +252,11 @@ final class CallBatch {
   }
 
   private SharedObject<?> copied() {
-    if (live.options.entries().size() != live.type.options().size()) {
+    if (live.options.now().entries().size() != live.type.options().size()) {
       throw new BadArguments("'" + live.name + "' was deployed as an instance, and its type cannot undo its "
           + "facts, so it takes no batch; make the calls one by one");
     }
-    SharedObject<?> made = live.type.create(live.options);
+    SharedObject<?> made = live.type.create(live.options.now());
     for (int i = 0; i < Math.min(made.lines().size(), live.object.lines().size()); i++) {
       made.lines().get(i).standFor(live.object.lines().get(i));
     }

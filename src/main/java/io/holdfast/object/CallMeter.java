@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.error.ErrorCode;
+import io.holdfast.overview.Loss;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Receives the metrics of one object type. Called for every call: implementations must be thread-safe and fast. */
@@ -23,6 +24,10 @@ public interface CallMeter {
 
   /** The number of waiting calls changed by {@code more}, which may be negative. */
   default void parked(String operation, int more) {
+  }
+
+  /** An object has dropped something, or failed to do it. */
+  default void lost(Loss loss) {
   }
 
   /** The number of objects changed by {@code more}, which may be negative. */

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.CommonFact.ExpiryCleared;
+import io.holdfast.journal.CommonFact.OptionsChanged;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.Who;
@@ -84,6 +85,17 @@ final class CommonOperations implements ObjectOperations {
   }
 
   @Override
+  public Future<DictValue> changeOptions(DictValue options) {
+    OptionsChanged change = new OptionsChanged(live.options.with(options));
+    if (!change.options().equals(live.options.now())) {
+      live.requireReadable(change);
+      live.object.prepareOptionsOf(live.type.create(change.options())); // whose constructor checks them
+      turn.commitCommon(change);
+    }
+    return Future.succeededFuture(change.options());
+  }
+
+  @Override
   public Future<List<Value>> batch(List<BatchCall> calls) {
     return Future.succeededFuture(new CallBatch(live, turn).run(calls));
   }
@@ -98,7 +110,7 @@ final class CommonOperations implements ObjectOperations {
     details.put(Value.of("name"), Value.of(live.name));
     details.put(Value.of("type"), Value.of(live.type.name()));
     details.put(Value.of("incarnation"), Value.of(live.incarnation));
-    details.put(Value.of("options"), HostNotes.without(live.options));
+    details.put(Value.of("options"), live.options.now());
     details.put(Value.of("operations"), new ListValue(live.type.model().operations().stream()
         .map(OperationModel::name).sorted().map(Value::of).toList()));
     details.put(Value.of("durability"), Value.of(live.host.journal().durable() ? "journal" : "memory"));

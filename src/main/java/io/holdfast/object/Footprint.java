@@ -76,7 +76,7 @@ final class Footprint {
   private void measure() {
     long beganMs = live.host.clock().nowMs();
     measured = live.object.snapshot().mapToLong(this::weigh).sum()
-        + Weight.of(live.options.entries().values(), HEAVIEST_FACT);
+        + Weight.of(live.options.atCreation.entries().values(), HEAVIEST_FACT);
     pauseMs = Math.max(SOONEST_MS, PAUSE_PER_WORK * (live.host.clock().nowMs() - beganMs));
     book(live.object.itemCount(), measured);
   }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.CommonFact;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ final class LiveObject {
   /** Tells the object from earlier objects of the same name. */
   final long incarnation;
   final ObjectType type;
-  final DictValue options;
+  final ObjectOptions options;
   final SharedObject<?> object;
   final CommonState common = new CommonState();
   final ObjectEnvironment host;
@@ -36,7 +37,7 @@ final class LiveObject {
     this.name = name;
     this.incarnation = incarnation;
     this.type = type;
-    this.options = options;
+    this.options = new ObjectOptions(type, options);
     this.object = object;
     this.host = host;
     this.breakOff = breakOff;
@@ -52,6 +53,16 @@ final class LiveObject {
     }
     return new UsedObject(name, type.name(), nowMs, object.holdings().limit(most).toList(),
         (int) object.holdings().count(), parked.inOrder(), use, use == null ? 0 : nowMs - stillSinceMs);
+  }
+
+  /** Changes the state as a fact says that every object can have. */
+  void apply(CommonFact fact) {
+    if (fact instanceof CommonFact.OptionsChanged change) {
+      options.apply(change);
+      object.applyOptionsOf(type.create(change.options()));
+    } else {
+      common.apply(fact);
+    }
   }
 
   boolean hasEnded() {

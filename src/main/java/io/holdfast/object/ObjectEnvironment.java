@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Origin;
+import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import org.jetbrains.annotations.ApiStatus;
@@ -52,6 +53,11 @@ public interface ObjectEnvironment {
 
   /** Somebody began to use the object, or it has ended. On the object's context. */
   default void inUse(ObjectRuntime object, boolean now) {
+    // nobody asks
+  }
+
+  /** The object has dropped something or failed to do it, which the operator has to know. On the object's context. */
+  default void lost(Loss loss) {
     // nobody asks
   }
 

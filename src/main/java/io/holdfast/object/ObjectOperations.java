@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The operations of every object, whatever its type. A type cannot declare operations with these names. */
+/**
+ * The operations of every object, whatever its type. A type cannot declare operations with these names, except for
+ * {@code change_options}: then callers get the type's own.
+ */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {
   /** The operations as declared here. */
@@ -54,6 +57,11 @@ public interface ObjectOperations {
 
   @Operation("Removes the expiry. Returns true if one was set.")
   Future<Boolean> neverExpire();
+
+  @Operation("Changes some of the object's options, all or none, and returns all its options. The object keeps what it "
+      + "has, and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails "
+      + "with BadArguments for an option that cannot change.")
+  Future<DictValue> changeOptions(DictValue options);
 
   /**
    * One call of a batch.

@@ -102,6 +102,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       if (tracksUse) { // it may have waited in a copy of the log
         touch();
       }
+      object.serves = true;
       expiry.begin();
       object.begins();
       sessions.enlistAll().forEach(ended -> endSession(ended, 0));
@@ -188,6 +189,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (!live.hasEnded()) {
       parked.serve();
       expiry.turnEnds();
+      turn.reportLosses();
       if (placeInUse == NOT_IN_USE && (turn.hasParked() || object.tellsUse && object.isInUse())) {
         host.inUse(this, true);
       }
@@ -438,8 +440,18 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return live.type;
   }
 
+  /** The options that it was made with. Later changes are facts. */
   public DictValue options() {
-    return live.options;
+    return live.options.atCreation;
+  }
+
+  /**
+   * Checks that it is the object that somebody asks for with these options. Callable from any thread.
+   *
+   * @throws HoldfastException if an option has another value, and is not known to have had this one
+   */
+  public void requireOptions(DictValue wanted) {
+    live.options.requireHad(live.name, wanted);
   }
 
   /** Whether it is an instance of a plain class. */

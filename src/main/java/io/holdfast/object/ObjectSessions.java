@@ -195,8 +195,8 @@ final class ObjectSessions {
             answer.isToConfirm() ? removed(answer.removed()) : null)));
       });
     }
-    return new Captured(new Made(live.name, live.incarnation, live.type.name(), live.options), factNumber, progress,
-        latest, answers, facts, live.type.facts());
+    return new Captured(new Made(live.name, live.incarnation, live.type.name(), live.options.atCreation), factNumber,
+        progress, latest, answers, facts, live.type.facts());
   }
 
   /** What the type cannot express is lost with the host. */

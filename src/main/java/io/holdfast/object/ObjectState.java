@@ -43,7 +43,7 @@ final class ObjectState {
 
   /** Facts that, applied in order to a new object with the same options, give the present state. */
   Stream<Object> snapshot() {
-    return Stream.concat(live.common.snapshot(), live.object.snapshot());
+    return Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()), live.object.snapshot());
   }
 
   /** The object between two turns. */
@@ -123,7 +123,7 @@ final class ObjectState {
 
   void replay(Object fact) {
     if (fact instanceof CommonFact known) {
-      live.common.apply(known);
+      live.apply(known);
     } else {
       live.object.applyFact(fact);
     }

@@ -134,7 +134,8 @@ public final class ObjectType {
 
   private static void requireNoneOfEveryObject(TypeModel model) {
     for (OperationModel operation : model.operations()) {
-      if (ObjectOperations.MODEL.find(operation.name()) != null) {
+      // classes that are older than change_options may have one of their own
+      if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")) {
         String method = operation.method() == null ? model.name() + "." + operation.name()
             : model.declaration().getName() + "." + operation.method().getName();
         throw new IllegalArgumentException(method + " cannot be an operation: every object already has one called '"

@@ -9,6 +9,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallSpan;
 import io.holdfast.model.Origin;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -376,6 +377,12 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     } else {
       shared.inUse().remove(context.nettyEventLoop(), object);
     }
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    meter.lost(loss);
+    shared.inUse().losses().add(nowMs(), loss);
   }
 
   @Override

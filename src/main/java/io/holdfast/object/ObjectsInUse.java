@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.overview.Losses;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -47,6 +48,12 @@ public final class ObjectsInUse {
   }
 
   private final Map<EventLoop, OfLoop> loops = new ConcurrentHashMap<>();
+  private final Losses losses = new Losses();
+
+  /** What objects have dropped or failed to do, whether they are still in use or not. */
+  public Losses losses() {
+    return losses;
+  }
 
   /** On the event loop. */
   void add(EventLoop loop, ObjectRuntime object) {

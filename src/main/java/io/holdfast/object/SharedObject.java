@@ -6,11 +6,13 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
@@ -38,6 +40,7 @@ public abstract class SharedObject<F> {
   private List<WaitLine> linesToLookAt = List.of(); // few objects have any
   private Turn turn;
   boolean tellsUse;
+  boolean serves; // false while facts are replayed, and in a copy
 
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
   public static SharedObject<?> ofPlain(Object instance) {
@@ -180,6 +183,50 @@ public abstract class SharedObject<F> {
   protected final void mayRunElsewhere() {
     if (turn.passed() != null) {
       turn.passed().mayRun(turn.current());
+    }
+  }
+
+  /**
+   * Options are about to change. Like an operation, this decides: it may refuse by throwing, or else commit facts.
+   *
+   * @param changed a new, empty object of this class with the new options, which its constructor has checked
+   */
+  @ApiStatus.Internal
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+  }
+
+  /**
+   * Takes over the options that are marked {@link Changeable}. The rules of {@link #apply} hold: it also runs in a
+   * replay, where it comes before the facts of a snapshot. It is never undone. Waiting callers are served afterwards.
+   *
+   * @param changed as above
+   */
+  @ApiStatus.Internal
+  protected void applyOptionsOf(SharedObject<?> changed) {
+  }
+
+  /**
+   * Tells the operator that the object has dropped something that no caller has received or asked to remove. May be
+   * called anywhere in a turn, also in {@link #apply}: it counts neither in a replay nor if the facts are undone.
+   *
+   * @param what a constant in the plural, because it labels a metric: {@code dead letters}
+   * @param why sentences with the cause and the next step. No items or arguments: whoever sees the overview or the
+   *     log reads them
+   */
+  @ApiStatus.Internal
+  protected final void reportDropped(long count, String what, String why) {
+    report(Loss.Outcome.DROPPED, count, what, why);
+  }
+
+  /** As {@link #reportDropped}, for one thing that the object has failed to do by itself. @param what {@code runs} */
+  @ApiStatus.Internal
+  protected final void reportFailed(String what, String why) {
+    report(Loss.Outcome.FAILED, 1, what, why);
+  }
+
+  private void report(Loss.Outcome outcome, long count, String what, String why) {
+    if (serves && count > 0) {
+      turn.lost(new Loss(turn.live().name, turn.live().type.name(), outcome, what, count, 0, why));
     }
   }
 

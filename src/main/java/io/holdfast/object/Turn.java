@@ -11,6 +11,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -50,6 +51,7 @@ final class Turn {
   private Call undoable; // the call whose facts can be undone; null for none
   private boolean changedBefore; // it had made facts before these
   private int factsBefore; // of the turn
+  private int lossesBefore; // likewise
   private List<Runnable> undos; // of its facts, in their order; null for none
   private List<BooleanSupplier> removed; // how to put back what they removed, in their order; null for nothing
   private boolean removedInBatch; // then not all that they removed was for the caller
@@ -58,6 +60,7 @@ final class Turn {
   private long factNumber; // of the object's latest fact
   private List<Object> facts = new ArrayList<>(1);
   private final TurnAnswers answers;
+  private List<Loss> losses; // null for none
   private Future<Void> lastKept = Future.succeededFuture();
   private Feed feed; // null while nobody watches
 
@@ -189,7 +192,7 @@ final class Turn {
     if (passed != null) {
       passed.changesState();
     }
-    live.common.apply(fact);
+    live.apply(fact);
   }
 
   private void add(Object fact) {
@@ -202,6 +205,20 @@ final class Turn {
     }
   }
 
+  /** Notes what the object has lost in this turn. It does not count if the facts are undone. */
+  void lost(Loss loss) {
+    losses = losses == null ? new ArrayList<>(1) : losses;
+    losses.add(loss);
+  }
+
+  /** Nothing of the turn can be undone any more: tells the operator what was lost. */
+  void reportLosses() {
+    if (losses != null) {
+      losses.forEach(live.host::lost);
+      losses = null;
+    }
+  }
+
   // ---------------------------------------------------------------- and can be undone
 
   /** From here to {@link #endUndoable}, the facts of the present call can be undone. */
@@ -210,6 +227,7 @@ final class Turn {
     undoable = current;
     changedBefore = current.madeFacts();
     factsBefore = facts.size();
+    lossesBefore = losses == null ? 0 : losses.size();
   }
 
   void endUndoable() {
@@ -274,6 +292,9 @@ final class Turn {
     removed = null;
     if (all == null) {
       return;
+    }
+    if (losses != null) {
+      losses.subList(Math.min(lossesBefore, losses.size()), losses.size()).clear();
     }
     for (int i = all.size() - 1; i >= 0; i--) {
       Object fact = facts.remove(facts.size() - 1);

@@ -4,12 +4,15 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Gap;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
+import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,16 +45,17 @@ final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements 
   private static final int LONGEST_HISTORY = 1_000_000;
   private static final long LARGEST_HISTORY = 1L << 30;
 
-  private final int history;
-  private final long historyBytes;
+  private int history;
+  private long historyBytes;
 
   private final MessageLog log = new MessageLog(undos);
   private Map<String, Long> subscriptions = new LinkedHashMap<>(2);
   private final WaitLine readers = openWhile(() -> false); // each reader has a condition of its own
 
+  private Map.Entry<String, Long> slowest; // of the subscriptions; null until it is needed again
   private Messages<Value> latestRead; // what one reader was given is given to all who ask for the same
 
-  TopicObject(@Default("1000") int history, @Default("16777216") long historyBytes) {
+  TopicObject(@Changeable @Default("1000") int history, @Changeable @Default("16777216") long historyBytes) {
     if (history < 1 || history > LONGEST_HISTORY) {
       throw new BadArguments("'history' is 1 to " + LONGEST_HISTORY + " messages, not " + history);
     }
@@ -209,12 +213,12 @@ final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements 
     undos.add(() -> latestRead = null);
     if (fact instanceof Published published) {
       log.add(published.message());
-      while (log.size() > history || log.weight() > historyBytes && log.size() > 1) {
-        log.dropOldest();
-      }
+      trim();
     } else if (fact instanceof Moved moved) {
+      moves(moved.name(), moved.next());
       undos.put(subscriptions, moved.name(), moved.next());
     } else if (fact instanceof Unsubscribed gone) {
+      moves(gone.name(), Long.MAX_VALUE);
       Map<String, Long> before = subscriptions;
       undos.add(() -> subscriptions = before); // they have an order, so a removed one cannot just be put back
       subscriptions = new LinkedHashMap<>(before);
@@ -222,6 +226,42 @@ final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements 
     } else if (fact instanceof Began began) {
       log.begin(began.oldest());
     }
+  }
+
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    history = ((TopicObject) changed).history;
+    historyBytes = ((TopicObject) changed).historyBytes;
+    latestRead = null;
+    trim();
+  }
+
+  /** To drop old messages is what a topic is for. Only those that a subscription has not read are a loss. */
+  private void trim() {
+    long oldest = log.oldest();
+    while (log.size() > history || log.weight() > historyBytes && log.size() > 1) {
+      log.dropOldest();
+    }
+    if (log.oldest() > oldest && !subscriptions.isEmpty() && log.oldest() > slowest().getValue()) {
+      reportDropped(log.oldest() - Math.max(oldest, slowest().getValue()), "unread messages", "The subscription '"
+          + slowest().getKey() + "' is too far behind. Read faster, raise history or history_bytes, or unsubscribe.");
+    }
+  }
+
+  private Map.Entry<String, Long> slowest() {
+    if (slowest == null) {
+      Map.Entry<String, Long> found = Collections.min(subscriptions.entrySet(), Map.Entry.comparingByValue());
+      slowest = Map.entry(found.getKey(), found.getValue());
+    }
+    return slowest;
+  }
+
+  /** The subscription moves to this number, or ends. */
+  private void moves(String name, long next) {
+    if (slowest != null && (name.equals(slowest.getKey()) || next < slowest.getValue())) {
+      slowest = null;
+    }
+    undos.add(() -> slowest = null);
   }
 
   @Override

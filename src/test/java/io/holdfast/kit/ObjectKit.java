@@ -15,6 +15,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.Loss;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -67,6 +68,7 @@ public final class ObjectKit implements AutoCloseable {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final Queue<Runnable> work = new ArrayDeque<>();
   private final List<KitCall> answered = new ArrayList<>();
+  private final List<Loss> losses = new ArrayList<>();
   private final Map<String, Runnable> onAnswer = new HashMap<>();
   private boolean tasksHeld;
   private boolean workHeld;
@@ -325,6 +327,11 @@ public final class ObjectKit implements AutoCloseable {
     return journal.facts();
   }
 
+  /** What the object has reported as dropped or failed, the earliest first. */
+  public List<Loss> losses() {
+    return losses;
+  }
+
   public RecordingJournal journal() {
     return journal;
   }
@@ -370,6 +377,10 @@ public final class ObjectKit implements AutoCloseable {
     Deque<Object> taken = new ArrayDeque<>();
     List<Object> facts = allFacts();
     for (Object fact : facts.subList(0, Math.min(facts.size(), MOST_FACTS_TAKEN_BACK))) {
+      if (fact instanceof CommonFact.OptionsChanged change) { // which nothing takes back
+        Replay.applyOptions(rebuilt, type.create(change.options()));
+        undos.clear();
+      }
       if (fact instanceof CommonFact) {
         continue; // the type knows nothing of it
       }
@@ -466,6 +477,11 @@ public final class ObjectKit implements AutoCloseable {
     @Override
     public boolean shortOfMemory() {
       return shortOfMemory || memoryLasts-- <= 0;
+    }
+
+    @Override
+    public void lost(Loss loss) {
+      losses.add(loss);
     }
 
     @Override

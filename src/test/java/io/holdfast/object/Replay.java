@@ -63,6 +63,10 @@ public final class Replay {
     object.applyFact(fact);
   }
 
+  public static void applyOptions(SharedObject<?> object, SharedObject<?> changed) {
+    object.applyOptionsOf(changed);
+  }
+
   public static List<Object> snapshot(SharedObject<?> object) {
     return object.snapshot().map(fact -> (Object) fact).toList();
   }

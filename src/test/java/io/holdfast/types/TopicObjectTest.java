@@ -44,6 +44,48 @@ class TopicObjectTest {
     }
   }
 
+  @Test
+  void onlyMessagesThatASubscriptionHasNotReadAreReportedAsDropped() {
+    publish(1, 2, 3, 4);
+    call("subscribe", "fast");
+    call("subscribe", "slow");
+    publish(5, 6, 7);
+    call("acknowledge", "fast", 7);
+    assertThat(kit.losses()).isEmpty();
+
+    publish(8, 9);
+    assertThat(kit.losses()).hasSize(2).allSatisfy(loss ->
+        assertThat(loss.text()).startsWith("Dropped unread messages: 1. The subscription 'slow'"));
+    call("unsubscribe", "slow");
+    publish(10);
+    assertThat(kit.losses()).hasSize(2);
+    assertThat(kit.restarted().losses()).as("after a replay").isEmpty();
+  }
+
+  @Test
+  void whatAFailedBatchWouldHaveDroppedIsNotReported() {
+    call("subscribe", "slow");
+    publish(1, 2, 3);
+    DictValue publish = DictValue.of("op", "publish", "args", List.of(4));
+    failure("batch", List.of(publish, DictValue.of("op", "acknowledge", "args", List.of("nobody", 1))));
+    assertThat(kit.losses()).isEmpty();
+    call("batch", List.of(publish));
+    assertThat(kit.losses()).hasSize(1);
+  }
+
+  @Test
+  void historyChangesInPlaceAndStaysSoAfterARestart() {
+    call("subscribe", "slow");
+    publish(1, 2, 3);
+    call("change_options", DictValue.of("history", 1));
+    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.count()).isEqualTo(2));
+    call("change_options", DictValue.of("history", 5));
+    kit.verify();
+    kit = kit.restarted();
+    publish(4, 5, 6, 7);
+    assertThat(call("read", 3)).isEqualTo(messages(3, 3, 4, 5, 6, 7));
+  }
+
   private static DictValue messages(long first, Object... messages) {
     return DictValue.of("first", first, "messages", List.of(messages), "next", first + messages.length);
   }
