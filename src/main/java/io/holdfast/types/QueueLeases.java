@@ -1,0 +1,103 @@
+package io.holdfast.types;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NotOwner;
+import io.holdfast.types.QueueFact.Lent;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Ends and extends the leases of a queue's items. */
+final class QueueLeases {
+  private final QueueObject queue;
+  private final QueueState state;
+
+  QueueLeases(QueueObject queue, QueueState state) {
+    this.queue = queue;
+    this.state = state;
+  }
+
+  Future<Void> acknowledge(long id) {
+    requireOwned(id);
+    queue.make(new QueueFact.Acknowledged(id));
+    return QueueObject.DONE;
+  }
+
+  Future<List<Long>> acknowledgeMany(List<Long> ids) {
+    Bulk.requireAtMost(ids, "ids");
+    String session = queue.requireSession();
+    List<Long> others = new ArrayList<>();
+    for (long id : ids) {
+      Lent lease = state.leases.get(id);
+      if (lease != null && lease.session().equals(session)) {
+        queue.make(new QueueFact.Acknowledged(id));
+      } else {
+        others.add(id);
+      }
+    }
+    return Future.succeededFuture(others);
+  }
+
+  Future<Void> release(long id, long delayMs) {
+    QueuePuts.requireDelay(delayMs);
+    requireOwned(id);
+    if (delayMs == 0 || state.dropsReturned() || isSpent(state.leases.get(id))) {
+      giveBack(List.of(id), DeadLetter.Reason.RELEASED);
+    } else {
+      queue.make(new QueueFact.Postponed(id, delayMs));
+    }
+    return QueueObject.DONE;
+  }
+
+  Future<Void> extend(long id, long leaseMs) {
+    requireLease(leaseMs);
+    requireOwned(id);
+    queue.make(new QueueFact.Extended(id, leaseMs));
+    return QueueObject.DONE;
+  }
+
+  static void requireLease(long leaseMs) {
+    if (leaseMs < 1 || leaseMs > SharedQueue.LONGEST_LEASE_MS) {
+      throw new BadArguments("'lease_ms' is 1 to " + SharedQueue.LONGEST_LEASE_MS + " milliseconds, not " + leaseMs);
+    }
+  }
+
+  private void requireOwned(long id) {
+    String session = queue.requireSession();
+    Lent lease = state.leases.get(id);
+    if (lease == null) {
+      throw new NotOwner("delivery " + id + " has ended: its item was acknowledged or released, or its lease "
+          + "ran out. Lease an item again");
+    }
+    if (!lease.session().equals(session)) {
+      throw new NotOwner("delivery " + id + " belongs to another session; only the session that leased the "
+          + "item can acknowledge, release or extend it");
+    }
+  }
+
+  /** Whether the item may not be delivered once more. */
+  private boolean isSpent(Lent lease) {
+    return queue.maxDeliveries > 0 && lease.deliveries() >= queue.maxDeliveries && !state.dropsReturned();
+  }
+
+  /** What goes back does so the latest first, so that items are in their old order again. */
+  void giveBack(List<Long> ids, DeadLetter.Reason reason) {
+    Map<Boolean, List<Long>> spent = ids.stream().sorted()
+        .collect(Collectors.partitioningBy(id -> isSpent(state.leases.get(id))));
+    spent.get(true).forEach(id -> {
+      queue.deadLetters.noteDeath(state.leases.get(id).session());
+      queue.make(new QueueFact.Died(id, reason));
+    });
+    List<Long> others = spent.get(false);
+    for (int i = others.size() - 1; i >= 0; i--) {
+      queue.make(new QueueFact.Returned(others.get(i)));
+    }
+  }
+
+  void sessionEnded(String session) {
+    giveBack(state.leases.values().stream().filter(lease -> lease.session().equals(session)).map(Lent::id).toList(),
+        DeadLetter.Reason.SESSION_ENDED);
+  }
+}
