@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -8,9 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * own type, and are part of its snapshot.
  */
 @ApiStatus.Internal
-public sealed interface CommonFact
-    permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired,
-    CommonFact.OptionsChanged {
+public sealed interface CommonFact {
 
   /** A call has shown a new highest fencing token of this lock. */
   record TokenSeen(String lock, long token) implements CommonFact {
@@ -22,6 +21,21 @@ public sealed interface CommonFact
    * @param idle whether each call starts the time again
    */
   record ExpirySet(long ttlMs, boolean idle) implements CommonFact {
+  }
+
+  /** The time of its expiry began then, by the wall clock. */
+  @SinceProtocol(3)
+  record ExpiryDated(long wallMs) implements CommonFact {
+  }
+
+  /** The delays and times to live that have no date yet began then, by the wall clock. */
+  @SinceProtocol(3)
+  record Dated(long wallMs) implements CommonFact {
+  }
+
+  /** In a snapshot: the same for one of them. */
+  @SinceProtocol(3)
+  record DatedKey(String times, Value key, long wallMs) implements CommonFact {
   }
 
   /** The object no longer expires. */

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.CommonFact.ExpiryCleared;
+import io.holdfast.journal.CommonFact.ExpiryDated;
 import io.holdfast.journal.CommonFact.ExpirySet;
 import io.holdfast.journal.CommonFact.TokenSeen;
 import io.holdfast.model.Guard;
@@ -11,6 +12,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ final class CommonState {
   /** The highest seen, by lock, in the order of their first calls; null while there are none. */
   private Map<String, Long> tokens;
   private volatile ExpirySet expiry; // null while it does not end by itself; readable on any thread
+  private ExpiryDated expiryDate; // null while it has none
 
   /**
    * Whether the guard's token is higher than any seen of its lock, and so has to be remembered.
@@ -59,8 +62,12 @@ final class CommonState {
       tokens.put(seen.lock(), seen.token());
     } else if (fact instanceof ExpirySet set) {
       expiry = set;
+      expiryDate = null;
+    } else if (fact instanceof ExpiryDated dated) {
+      expiryDate = dated;
     } else if (fact instanceof ExpiryCleared) {
       expiry = null;
+      expiryDate = null;
     } // Expired ends the object, and with it this
   }
 
@@ -73,10 +80,15 @@ final class CommonState {
     return expiry;
   }
 
+  /** When the time of that began; null if the journal does not know. */
+  ExpiryDated expiryDate() {
+    return expiryDate;
+  }
+
   Stream<CommonFact> snapshot() {
     Stream<CommonFact> seen = tokens == null ? Stream.empty()
         : tokens.entrySet().stream().map(entry -> new TokenSeen(entry.getKey(), entry.getValue()));
-    return expiry == null ? seen : Stream.concat(seen, Stream.of(expiry));
+    return Stream.concat(seen, Stream.<CommonFact>of(expiry, expiryDate).filter(Objects::nonNull));
   }
 
   void describe(BiConsumer<String, Value> details) {

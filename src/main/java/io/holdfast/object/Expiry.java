@@ -2,17 +2,22 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.CommonFact;
+import io.holdfast.journal.CommonFact.ExpiryDated;
 import io.holdfast.journal.CommonFact.ExpirySet;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The clock of an object that expires. The facts say whether an object expires; this class decides when. The full time
- * starts again when the host restarts.
+ * The clock of an object that expires. The facts say whether an object expires; this class decides when. The time goes
+ * on through restarts, as {@link KeptTimes} do.
  */
 @ApiStatus.Internal
 public final class Expiry {
   /** Ten years. */
   public static final long LONGEST_TTL_MS = 315_360_000_000L;
+  /** Nobody can use an object while it has no host. So one that ends when idle waits this long for its users. */
+  private static final long GRACE_MS = 60_000;
+  /** The journal hears of the use of such an object at most so often in its time. */
+  private static final long DATES_PER_TTL = 100;
 
   private final LiveObject live;
   private final Turn turn;
@@ -20,6 +25,7 @@ public final class Expiry {
   private long dueMs = Long.MAX_VALUE;
   private Clock.Timer timer;
   private long firesMs;
+  private boolean isUsed; // its time has begun on this host
   private boolean waitedIn; // at the end of the latest turn, if it ends when idle
 
   /** @param expire ends the object, in a turn */
@@ -44,10 +50,24 @@ public final class Expiry {
     begin();
   }
 
+  /** The object begins to serve: its time goes on where it was. */
+  void resume() {
+    ExpiryDated date = live.common.expiryDate();
+    if (date == null) {
+      begin();
+      return;
+    }
+    long ttlMs = live.common.expiry().ttlMs();
+    long leftMs = KeptTimes.leftMs(ttlMs, date.wallMs() + (isIdle() ? ttlMs / DATES_PER_TTL : 0), wallMs());
+    dueMs = nowMs() + (isIdle() ? Math.max(leftMs, Math.min(ttlMs, GRACE_MS)) : leftMs);
+    setTimer();
+  }
+
   /** Starts the full time from now, if the object expires. */
-  void begin() {
+  private void begin() {
     if (isSet()) {
       dueMs = nowMs() + live.common.expiry().ttlMs();
+      isUsed = true;
       setTimer();
     } else {
       stop();
@@ -105,6 +125,26 @@ public final class Expiry {
       used();
     }
     waitedIn = waitsNow;
+    if (isSet() && needsDate()) {
+      turn.commitDate(new ExpiryDated(beganWallMs()));
+    }
+  }
+
+  private boolean needsDate() {
+    ExpiryDated date = live.common.expiryDate();
+    long ttlMs = live.common.expiry().ttlMs();
+    if (isIdle() && ttlMs <= GRACE_MS) {
+      return false;
+    }
+    return date == null || isIdle() && isUsed && Math.abs(beganWallMs() - date.wallMs()) > ttlMs / DATES_PER_TTL;
+  }
+
+  private long beganWallMs() {
+    return wallMs() - (live.common.expiry().ttlMs() - leftMs());
+  }
+
+  private long wallMs() {
+    return live.host.clock().wallMs();
   }
 
   long leftMs() {

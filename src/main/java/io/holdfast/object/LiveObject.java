@@ -5,6 +5,8 @@ import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.CommonFact;
+import io.holdfast.journal.CommonFact.Dated;
+import io.holdfast.journal.CommonFact.DatedKey;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import java.util.function.Consumer;
@@ -60,6 +62,10 @@ final class LiveObject {
     if (fact instanceof CommonFact.OptionsChanged change) {
       options.apply(change);
       object.applyOptionsOf(type.create(change.options()));
+    } else if (fact instanceof Dated dated) {
+      object.keptTimes.forEach(times -> times.apply(dated));
+    } else if (fact instanceof DatedKey dated) {
+      object.keptTimes.forEach(times -> times.apply(dated));
     } else {
       common.apply(fact);
     }

@@ -103,7 +103,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
         touch();
       }
       object.serves = true;
-      expiry.begin();
+      expiry.resume();
       object.begins();
       sessions.enlistAll().forEach(ended -> endSession(ended, 0));
     });
@@ -190,6 +190,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       parked.serve();
       expiry.turnEnds();
       turn.reportLosses();
+      turn.dateTimes();
       if (placeInUse == NOT_IN_USE && (turn.hasParked() || object.tellsUse && object.isInUse())) {
         host.inUse(this, true);
       }

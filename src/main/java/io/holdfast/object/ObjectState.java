@@ -43,7 +43,12 @@ final class ObjectState {
 
   /** Facts that, applied in order to a new object with the same options, give the present state. */
   Stream<Object> snapshot() {
-    return Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()), live.object.snapshot());
+    Stream<Object> state = Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()),
+        live.object.snapshot());
+    for (KeptTimes times : live.object.keptTimes) {
+      state = Stream.concat(state, times.dates());
+    }
+    return state;
   }
 
   /** The object between two turns. */

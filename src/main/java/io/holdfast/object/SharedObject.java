@@ -41,6 +41,7 @@ public abstract class SharedObject<F> {
   private Turn turn;
   boolean tellsUse;
   boolean serves; // false while facts are replayed, and in a copy
+  List<KeptTimes> keptTimes = List.of(); // few objects have any
 
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
   public static SharedObject<?> ofPlain(Object instance) {
@@ -95,8 +96,9 @@ public abstract class SharedObject<F> {
   }
 
   /**
-   * Called once, in a turn of its own, after the object was created or its facts were replayed. Start timers here. Time
-   * without a host does not count, so leases and expiries start again with their full time.
+   * Called once, in a turn of its own, after the object was created or its facts were replayed. Start timers here. A
+   * lease should start again in full, because its holder could not extend it meanwhile. For a time that has to go on
+   * where it was, put its end by {@link #wallMs} into a fact.
    */
   protected void begins() {
   }
@@ -315,6 +317,18 @@ public abstract class SharedObject<F> {
   /** Runs the action as a turn of its own, that many milliseconds from now. */
   protected final Clock.Timer after(long delayMs, Runnable action) {
     return turn.after(delayMs, action);
+  }
+
+  /** Lets these times go on through restarts. To be called in the constructor. */
+  @ApiStatus.Internal
+  protected final void keep(KeptTimes times) {
+    keptTimes = Stream.concat(keptTimes.stream(), Stream.of(times)).toList();
+  }
+
+  /** Whether the object outlives its host. */
+  @ApiStatus.Internal
+  protected final boolean isDurable() {
+    return turn.live().host.journal().durable();
   }
 
   /** As {@link Clock#wallMs}. */

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.journal.CommonFact;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalRecord.Removed;
 import io.holdfast.journal.TurnRecord;
 import io.holdfast.model.Call;
@@ -193,6 +194,25 @@ final class Turn {
       passed.changesState();
     }
     live.apply(fact);
+  }
+
+  /** Commits when the {@link KeptTimes} without a date began. */
+  void dateTimes() {
+    List<KeptTimes> all = live.object.keptTimes;
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).hasUndated()) {
+        commitDate(new CommonFact.Dated(live.host.clock().wallMs()));
+        return;
+      }
+    }
+  }
+
+  /** A date is never the reason for a call to fail: if the journal cannot take it now, a later turn brings another. */
+  void commitDate(CommonFact date) {
+    Journal journal = live.host.journal();
+    if (journal.durable() && live.type.facts().isReadable(date, journal.protocol()) && journal.refusal(false) == null) {
+      commitCommon(date);
+    }
   }
 
   private void add(Object fact) {

@@ -29,9 +29,27 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
     return undos.begin();
   }
 
-  /** @param whenOver commits that these have ended, earliest first */
+  /**
+   * Times that protect a holder, who cannot extend them while there is no host: they begin again after a restart.
+   *
+   * @param whenOver commits that these have ended, earliest first
+   */
   final <K> Lifetimes<K> lifetimes(Consumer<List<K>> whenOver) {
-    Lifetimes<K> made = new Lifetimes<>(this, whenOver);
+    return add(new Lifetimes<>(this, whenOver));
+  }
+
+  /**
+   * Times that a user has asked for: they go on through restarts.
+   *
+   * @param name tells them from the object's other times in a snapshot, so it must stay the same
+   */
+  final <K> Lifetimes<K> keptLifetimes(String name, Class<K> keys, Consumer<List<K>> whenOver) {
+    DatedLifetimes<K> made = new DatedLifetimes<>(this, name, keys, whenOver);
+    keep(made);
+    return add(made);
+  }
+
+  private <K> Lifetimes<K> add(Lifetimes<K> made) {
     List<Lifetimes<?>> all = new ArrayList<>(lifetimes);
     all.add(made);
     lifetimes = List.copyOf(all);
@@ -64,6 +82,16 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
   /** {@link #nowMs}, for {@link Lifetimes}. */
   final long clockMs() {
     return nowMs();
+  }
+
+  /** {@link #wallMs}, for {@link Lifetimes}. */
+  final long wallClockMs() {
+    return wallMs();
+  }
+
+  /** {@link #isDurable}, for {@link Lifetimes}. */
+  final boolean outlivesHost() {
+    return isDurable();
   }
 
   /** {@link #after}, for {@link Lifetimes}. */

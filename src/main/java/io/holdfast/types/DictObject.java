@@ -38,7 +38,7 @@ final class DictObject extends Nestable<DictFact> implements SharedDict<Value, V
   /** The most keys that one fact removes because their time is over. */
   private static final int MAX_EXPIRED = 10_000;
 
-  private final Lifetimes<Value> lives = lifetimes(this::removeExpired);
+  private final Lifetimes<Value> lives = keptLifetimes("ttl", Value.class, this::removeExpired);
   private final DictState state = new DictState(undos, lives);
   private final OrderedEntries entries = state.entries;
 
@@ -504,7 +504,7 @@ final class DictObject extends Nestable<DictFact> implements SharedDict<Value, V
       return null;
     }
     Value key = entries.key(entry);
-    return DictFact.stored(key, entries.value(entry), lives.lastsMs(key));
+    return DictFact.stored(key, entries.value(entry), lives.leftMs(key).map(left -> Math.max(1, left)).orElse(0L));
   }
 
   @Override

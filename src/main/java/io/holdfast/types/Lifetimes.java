@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.object.Clock;
+import io.holdfast.object.KeptTimes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,27 +9,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What ends by itself: leases, delays, entries of a dict. How long each lasts is state, which facts set. When it ends
- * is not: the clock runs only while the object serves. So an object that is brought back starts all times again, in
- * full. That something has ended is a fact again.
+ * is not: the clock runs only while the object serves. So an object that is brought back starts these times again, in
+ * full, unless they are {@link DatedLifetimes}. That something has ended is a fact again.
  *
  * <p>One timer serves all, set to the earliest end. When something is removed the timer stays as it is: it may fire for
  * nothing, but never too late.
  */
-final class Lifetimes<K> {
+class Lifetimes<K> {
   private static final long NEVER = Long.MAX_VALUE;
+  static final long NO_DATE = Long.MIN_VALUE;
 
-  /**
-   * @param number tells apart what ends at the same time
-   * @param firstMs when it was set first
-   * @param sinceMs when it was set or extended last
-   */
-  private record Lifetime<K>(K key, long lastsMs, long number, long firstMs, long sinceMs, long untilMs) {
+  /** One time. Its identity counts. */
+  static final class Lifetime<K> {
+    final K key;
+    final long lastsMs;
+    final long number; // tells apart what ends at the same time
+    final long firstMs; // when it was set first
+    final long sinceMs; // when it was set or extended last
+    final long untilMs;
+    long wallMs = NO_DATE; // when it was set, by the wall clock
+
+    Lifetime(K key, long lastsMs, long number, long firstMs, long sinceMs, long untilMs) {
+      this.key = key;
+      this.lastsMs = lastsMs;
+      this.number = number;
+      this.firstMs = firstMs;
+      this.sinceMs = sinceMs;
+      this.untilMs = untilMs;
+    }
   }
 
-  private final BuiltInObject<?> object;
+  final BuiltInObject<?> object;
   private final Consumer<List<K>> whenOver;
   private Map<K, Lifetime<K>> byKey; // null while there are none, as in most objects
   private TreeSet<Lifetime<K>> byEnd; // as above
@@ -47,8 +62,14 @@ final class Lifetimes<K> {
     serving = true;
     if (byEnd != null) {
       long now = nowMs();
-      List.copyOf(byEnd).forEach(one ->
-          put(new Lifetime<>(one.key, one.lastsMs, ++latest, now, now, now + one.lastsMs)));
+      long wallMs = object.wallClockMs();
+      for (Lifetime<K> one : List.copyOf(byEnd)) {
+        long until = now + (one.wallMs == NO_DATE ? one.lastsMs : KeptTimes.leftMs(one.lastsMs, one.wallMs, wallMs));
+        long since = until - one.lastsMs;
+        Lifetime<K> resumed = new Lifetime<>(one.key, one.lastsMs, one.number, since, since, until);
+        resumed.wallMs = one.wallMs;
+        put(resumed);
+      }
     }
   }
 
@@ -72,11 +93,11 @@ final class Lifetimes<K> {
             Math.max(before.untilMs, now + ms)));
   }
 
-  private void put(Lifetime<K> one) {
+  void put(Lifetime<K> one) {
     if (byKey == null) {
       byKey = new HashMap<>();
-      byEnd = new TreeSet<>(Comparator.<Lifetime<K>>comparingLong(Lifetime::untilMs)
-          .thenComparingLong(Lifetime::number));
+      byEnd = new TreeSet<>(Comparator.<Lifetime<K>>comparingLong(each -> each.untilMs)
+          .thenComparingLong(each -> each.number));
     }
     remove(one.key);
     byKey.put(one.key, one);
@@ -109,7 +130,13 @@ final class Lifetimes<K> {
     return byKey == null ? 0 : byKey.size();
   }
 
-  private Lifetime<K> get(K key) {
+  /** The earliest end first. */
+  Stream<Lifetime<K>> all() {
+    return byEnd == null ? Stream.empty() : byEnd.stream();
+  }
+
+  /** Null if it does not end by itself. */
+  Lifetime<K> get(K key) {
     return byKey == null ? null : byKey.get(key);
   }
 
@@ -125,7 +152,7 @@ final class Lifetimes<K> {
     return one == null ? 0 : one.untilMs - one.sinceMs;
   }
 
-  /** When it was set first, on the host's clock; after a restart, when the object began to serve. It must be there. */
+  /** When it was set first, on the host's clock; after a restart, when it seems to have been. It must be there. */
   long firstMs(K key) {
     return get(key).firstMs;
   }
@@ -154,7 +181,7 @@ final class Lifetimes<K> {
   void endOverdue() {
     long now = byEnd == null ? 0 : nowMs();
     while (byEnd != null && !byEnd.isEmpty() && byEnd.first().untilMs <= now) {
-      whenOver.accept(byEnd.stream().takeWhile(one -> one.untilMs <= now).map(Lifetime::key).toList());
+      whenOver.accept(byEnd.stream().takeWhile(one -> one.untilMs <= now).map(one -> one.key).toList());
     }
   }
 

@@ -38,7 +38,8 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
   private final long limit;
   private final long perMs;
   private final long portionMs;
-  private final Lifetimes<Long> ends = lifetimes(over -> over.forEach(portion -> commit(new Returned(portion))));
+  private final Lifetimes<Long> ends = keptLifetimes("portion", Long.class,
+      over -> over.forEach(portion -> commit(new Returned(portion))));
   private final TreeMap<Long, Long> portions = new TreeMap<>(); // permits by number: the oldest first
   private long taken;
   private final WaitLine waiting = openWhile(() -> true); // each caller has a condition of its own

@@ -402,14 +402,14 @@ class HostRestartTest {
 
   @LongTest
   @Test
-  void anObjectThatExpiresStillDoesAndItsTimeBeginsAnew() {
-    create("counter", "soon", "ttl_ms", 700);
+  void anObjectThatExpiresStillDoesAndItsTimeGoesOn() {
+    create("counter", "soon");
     create("counter", "later", "ttl_ms", 600_000);
-    restart();
-    assertThat(call("later", "get")).isEqualTo(Value.of(0));
-    assertThat(describe(call("soon", "describe")).get("ttl_ms")).isEqualTo(Value.of(700));
+    long leftMs = ((IntValue) describe(call("later", "describe")).get("expires_in_ms")).value();
+    call("soon", "expire_after", 700);
     untilGone("soon");
     restart();
+    assertThat(((IntValue) describe(call("later", "describe")).get("expires_in_ms")).value()).isLessThan(leftMs - 600);
     assertThatThrownBy(() -> call("soon", "get")).isInstanceOf(NoSuchObject.class);
     assertThat(call("later", "get")).isEqualTo(Value.of(0));
   }

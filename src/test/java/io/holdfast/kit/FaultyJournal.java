@@ -2,6 +2,7 @@ package io.holdfast.kit;
 
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalRecord;
+import io.holdfast.journal.Protocol;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.vertx.core.Future;
@@ -23,6 +24,7 @@ public final class FaultyJournal implements Journal {
   private RuntimeException readFailure;
   private RuntimeException failure;
   private String refusal;
+  private int protocol = Protocol.OWN.latest();
   private int lost;
   private int readsConfirmed;
 
@@ -69,6 +71,16 @@ public final class FaultyJournal implements Journal {
   /** Refuses to confirm reads from now on: another owner may have written. */
   public void failReadsWith(RuntimeException cause) {
     readFailure = cause;
+  }
+
+  /** From now on the log has this protocol, as in a cluster with hosts of an earlier version. */
+  public void protocol(int now) {
+    protocol = now;
+  }
+
+  @Override
+  public int protocol() {
+    return protocol;
   }
 
   public int heldCount() {

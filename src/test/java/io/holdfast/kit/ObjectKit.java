@@ -135,6 +135,22 @@ public final class ObjectKit implements AutoCloseable {
     return restartedAs(type);
   }
 
+  /** The same after so long without a host; negative if the wall clock of the next host is behind. */
+  public ObjectKit restartedAfter(long downMs) {
+    return restartedFrom(allFacts(), downMs);
+  }
+
+  /** The same from a snapshot. */
+  public ObjectKit restoredAfter(long downMs) {
+    return restartedFrom(Replay.snapshot(runtime).stream()
+        .map(fact -> type.facts().decode(type.facts().encode(fact))).toList(), downMs);
+  }
+
+  private ObjectKit restartedFrom(List<Object> facts, long downMs) {
+    return new ObjectKit(type, runtime.options(), type.create(runtime.options()), limits, facts, lastToken, client,
+        clock.wallMs() + downMs);
+  }
+
   /** The same on a host that has another class under the type's name. */
   public ObjectKit restartedAs(ObjectType other) {
     return new ObjectKit(other, runtime.options(), other.create(runtime.options()), limits, allFacts(), lastToken,

@@ -133,21 +133,6 @@ class DictExpiryTest {
   }
 
   @Test
-  void aHostThatBeginsAnewGivesEveryLifeInFull() {
-    call("put", "a", 1, 1000);
-    call("set", "b", 2);
-    kit.passTime(900);
-    try (ObjectKit later = kit.restarted()) {
-      assertThat(later.callAnonymously("ttl", "a").result()).isEqualTo(Value.of(1000));
-      assertThat(later.timersSet()).isEqualTo(1);
-      later.passTime(999);
-      assertThat(later.callAnonymously("length").result()).isEqualTo(Value.of(2));
-      later.passTime(1);
-      assertThat(later.callAnonymously("keys").result()).hasToString("['b']");
-    }
-  }
-
-  @Test
   void aBatchThatFailsGivesEveryEntryTheLifeItHad() {
     call("put", "a", 1, 1000);
     call("put", "b", List.of(), 500);

@@ -2,11 +2,13 @@ package io.holdfast.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import io.holdfast.types.SharedSchedule.Missed;
+import io.holdfast.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +31,8 @@ class GoldenFactsTest {
     ObjectCall call = ObjectCall.of("jobs", "put", "report");
     Map<Class<? extends SharedObject<?>>, List<Object>> facts = new LinkedHashMap<>();
     facts.put(LimiterObject.class, List.of(new LimiterObject.Taken(1, 2), new LimiterObject.Returned(1)));
+    facts.put(DictObject.class, List.of(new CommonFact.Dated(1), new CommonFact.DatedKey("ttl", Value.of("a"), 2),
+        new CommonFact.ExpiryDated(3)));
     facts.put(QueueObject.class, List.of(new QueueFact.Named(7, "invoice-7", 1_000), new QueueFact.KeyFreed("a"),
         new QueueFact.KeyKept("a", 1_000), new QueueFact.NamedDead(1, "a", 0)));
     facts.put(ScheduleObject.class, List.of(

@@ -83,18 +83,6 @@ class LimiterObjectTest {
   }
 
   @Test
-  void afterARestartPermitsCountForTheirWholeTimeAgain() {
-    call("acquire", 3);
-    kit.passTime(900);
-    kit = kit.restarted();
-    KitCall waiting = kit.callAnonymously("acquire");
-    kit.passTime(1000);
-    assertThat(waiting.isAnswered()).isFalse();
-    kit.passTime(10);
-    assertThat(waiting.result()).isEqualTo(TRUE);
-  }
-
-  @Test
   void whatCanNeverBeGivenIsRefused() {
     assertThat(kit.callAnonymously("acquire", 4).failure()).isInstanceOf(BadArguments.class)
         .hasMessageContaining("at most 3 permits in 1000 ms");
@@ -112,7 +100,7 @@ class LimiterObjectTest {
       call("acquire", 10);
       kit.passTime(30);
     }
-    assertThat(Replay.snapshot(kit.runtime())).hasSizeLessThanOrEqualTo(102);
+    assertThat(Replay.snapshot(kit.runtime())).as("portions and their dates").hasSizeLessThanOrEqualTo(2 * 102);
   }
 
   @Test

@@ -1,0 +1,34 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.CommonFact.Dated;
+import io.holdfast.journal.CommonFact.DatedKey;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Times of an object that go on through restarts. The facts of its type say how long each lasts. A turn that has begun
+ * some ends with one more fact, {@link Dated}, which says when that was by the wall clock. A time without a date, as in
+ * a journal of an earlier version, begins again in full and is dated then.
+ */
+@ApiStatus.Internal
+public interface KeptTimes {
+  /** Asked after each turn: be fast. */
+  boolean hasUndated();
+
+  /** All times without a date began then. */
+  void apply(Dated dated);
+
+  /** Does nothing if the fact is about other times. */
+  void apply(DatedKey dated);
+
+  /** To be applied after the snapshot of the type. */
+  Stream<DatedKey> dates();
+
+  /**
+   * How much is left of a time; negative if it is over. Never more than all of it, whatever the clocks of this host and
+   * of the one before say.
+   */
+  static long leftMs(long lastsMs, long beganWallMs, long wallMs) {
+    return lastsMs - Math.max(0, wallMs - beganWallMs);
+  }
+}
