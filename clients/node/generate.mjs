@@ -67,7 +67,8 @@ function method(operation, type) {
   const parameters = operation.parameters.map((each, i) => {
     const optional = operation.parameters.slice(i).every((later) => 'default' in later); // else undefined must be given
     const name = camel(each.name) + (RESERVED.has(each.name) ? '_' : '');
-    const kind = typeOf(each.kind, type, false);
+    const isCaught = operation.name === 'fail' && each.name === 'error'; // see lib/types.js
+    const kind = typeOf(each.kind, type, false) + (isCaught ? ' | Error' : '');
     return `${name}${optional ? '?' : ''}: ${kind}${'default' in each && !optional ? ' | undefined' : ''}`;
   });
   let result = typeOf(operation.result, type, true);

@@ -861,9 +861,12 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   acknowledgeMany(ids: readonly Integer[]): Promise<number[]>;
 
   /**
-   * Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and dead letters
-   * stay.
+   * Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one that
+   * has it. Returns false if nothing was removed: a leased job stays with its worker.
    */
+  cancelJob(keyOrId: unknown): Promise<boolean>;
+
+  /** Removes all items that wait and all delayed ones. Returns how many. Leased items and dead letters stay. */
   clear(): Promise<number>;
 
   /** Removes all dead letters and returns how many there were. */
@@ -874,14 +877,22 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
 
   /**
    * Returns the dead letters with an id of at least from, the oldest first. Each has its id, its item, how often
-   * it was delivered, and the reason: released, lease_over or session_ended. They stay in the queue. Returns at
-   * most 10,000, and fewer if they are large.
+   * it was delivered, the reason (released, lease_over or session_ended), and the last error that fail was given.
+   * They stay in the queue. Returns at most 10,000, and fewer if they are large.
    */
   deadLetters(from?: Integer, most?: Integer): Promise<({ id: number; item: V; count: number; reason: 'released' |
-      'lease_over' | 'session_ended' })[]>;
+      'lease_over' | 'session_ended'; error?: string | null })[]>;
 
   /** Returns the number of items whose delay has not passed yet. */
   delayed(): Promise<number>;
+
+  /**
+   * Returns the delayed jobs with an id greater than after, by id. Pass the last id to get the next page. Returns
+   * at most 10,000, and fewer if they are large.
+   */
+  delayedJobs(after?: Integer, most?: Integer): Promise<({ id: number; item: V; state: 'waiting' | 'delayed' |
+      'leased' | 'dead'; key: string | null; group: string | null; count: number; left_ms: number | null; error: string
+      | null })[]>;
 
   /**
    * Removes and returns the next items without waiting, up to most; an empty list if there is none, even if the
@@ -890,7 +901,7 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   drain(most?: Integer): Promise<V[]>;
 
-  /** Returns true if no item can be taken now. */
+  /** Returns true if size is 0. */
   empty(): Promise<boolean>;
 
   /**
@@ -898,6 +909,13 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * if it was acknowledged or went back to the queue.
    */
   extend(id: Integer, leaseMs?: Integer): Promise<void>;
+
+  /**
+   * Ends a delivery with an error, which the job keeps until the next one, also as a dead letter. With retry the
+   * item goes back as by release, after delay_ms; without, it becomes a dead letter at once. Of an error of more
+   * than 4,000 characters the beginning and the end are kept. Fails as release does.
+   */
+  fail(id: Integer, error: string | Error, retry?: boolean, delayMs?: Integer): Promise<void>;
 
   /** Returns true if the queue holds maxsize items, leased and delayed ones included. Always false without maxsize. */
   full(): Promise<boolean>;
@@ -919,6 +937,14 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * does.
    */
   getNowait(): Promise<V>;
+
+  /**
+   * Returns the job with this key, which is text, or this id, which put_job returns; null if there is none, for
+   * example because it is done. Its state is waiting, delayed, leased or dead. A key finds the latest dead letter
+   * only if no other job has it. The id of a delivery or of a dead letter is not that of its job.
+   */
+  job(keyOrId: unknown): Promise<{ id: number; item: V; state: 'waiting' | 'delayed' | 'leased' | 'dead'; key:
+      string | null; group: string | null; count: number; left_ms: number | null; error: string | null } | null>;
 
   /** Waits until every item that was ever put is done. Returns true then, false if the wait ends first. */
   join(wait?: number | null): Promise<boolean>;
@@ -943,23 +969,40 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   /** Returns the number of items that are leased and not yet acknowledged. */
   leased(): Promise<number>;
 
+  /**
+   * Pauses the queue: callers that take or lease wait as if it had no items. Everything else goes on: items can be
+   * put, leases end, and delays pass. Returns false if it was paused already.
+   */
+  pause(): Promise<boolean>;
+
   /** Returns the next item without removing it. Fails with Empty if there is none. */
   peek(): Promise<V>;
 
   /**
-   * Returns the next items without removing them, in the order in which they will be taken. Returns at most
-   * 10,000, and fewer if they are large.
+   * Returns the next items without removing them, in the order in which they will be taken; those that wait for
+   * another of their group or key come last. Returns at most 10,000, and fewer if they are large.
    */
   peekMany(most?: Integer): Promise<V[]>;
 
   /**
    * Adds an item. Waits while the queue is full. With delay_ms, up to 365 days, the item can be taken only after
    * that time; it then takes the place of an item put at that moment, or in a priority queue its place among its
-   * equals. Until then it counts for maxsize and join. After a restart of the host the delay starts again, in
-   * full. Fails with Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a
-   * priority queue cannot order the item with its others.
+   * equals. Until then it counts for maxsize and join. The delay goes on through restarts of the host. Fails with
+   * Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a priority queue cannot
+   * order the item with its others.
    */
   put(item: V, wait?: number | null, delayMs?: Integer): Promise<void>;
+
+  /**
+   * Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
+   * leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
+   * key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is
+   * leased, unless a job already waits for that. With replace it takes the place of the one that waits or is
+   * delayed, and runs after one that is leased. A key that is only kept always refuses. The group has at most
+   * 1,000 characters. Otherwise as put_unique.
+   */
+  putJob(item: V, key?: string | null, group?: string | null, delayMs?: Integer, ifTaken?: 'refuse' | 'again' |
+      'replace', keepKeyMs?: Integer, wait?: number | null): Promise<number | null>;
 
   /**
    * Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
@@ -992,6 +1035,12 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   release(id: Integer, delayMs?: Integer): Promise<void>;
 
   /**
+   * Puts leased items that were not worked on back at the front, in their order, at most 10,000 at once. These
+   * deliveries do not count for max_deliveries. Returns the ids that were not the caller's any more.
+   */
+  releaseUntried(ids: readonly Integer[]): Promise<number[]>;
+
+  /**
    * Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none has
    * this id, ValueError if its key is taken again, and otherwise as put_nowait does.
    */
@@ -1004,11 +1053,30 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   requeueDeadLetters(most?: Integer): Promise<number>;
 
+  /** Ends a pause. Returns false if the queue was not paused. */
+  resume(): Promise<boolean>;
+
   /**
-   * Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
-   * does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session.
+   * Ends the delay of a job and moves it to the front. It still waits for its group, and in a priority queue for
+   * smaller items. A dead job is requeued first, with a new id, which fails as requeue_dead_letter does. Returns
+   * false if there is no such job, or it is leased.
+   */
+  runNow(keyOrId: unknown): Promise<boolean>;
+
+  /**
+   * Moves an item that its readers cannot open to the dead letters, without returning it: the one that went back
+   * from the session's last call that took items, or else the next one. Returns false if it is not there. If
+   * several went back, returns false, and the session gets them one at a time to find out which it is. Fails with
+   * Denied for callers without a session.
    */
   setAside(): Promise<boolean>;
+
+  /**
+   * As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
+   * else the one at this position, from 0, of those that went back from its last call. The dead letter has the
+   * error.
+   */
+  setAsideOne(error: string, id?: Integer | null, position?: Integer): Promise<boolean>;
 
   /**
    * Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -1018,7 +1086,10 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   shutdown(immediate?: boolean): Promise<void>;
 
-  /** Returns the number of items that can be taken now, without leased and delayed ones. */
+  /**
+   * Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+   * group or key, or for the end of a pause.
+   */
   size(): Promise<number>;
 
   /**
@@ -1026,7 +1097,7 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * no dead letters, and with KeyError if none has this id.
    */
   takeDeadLetter(id?: Integer | null): Promise<{ id: number; item: V; count: number; reason: 'released' |
-      'lease_over' | 'session_ended' }>;
+      'lease_over' | 'session_ended'; error?: string | null }>;
 
   /**
    * Marks one item that was taken as done, for join. Acknowledging a leased item does this too, and so do clear, a

@@ -22,7 +22,8 @@ NAMES = {"await": "wait"}  # of operations, where Python has another
 SHAPES = {  # the dicts that operations return
     ("token", "lease_ms", "waited_ms"): "Hold",
     ("id", "item", "count", "lease_ms"): "Delivery",
-    ("id", "item", "count", "reason"): "DeadLetter",
+    ("id", "item", "count", "reason", "error?"): "DeadLetter",
+    ("id", "item", "state", "key", "group", "count", "left_ms", "error"): "QueuedJob",
     ("acquired", "retry_after_ms"): "Attempt",
     ("object", "op", "args"): "ObjectCall",
     ("name", "call", "when", "next_ms", "running", "runs", "last_ms", "error"): "ScheduledJob",
@@ -170,7 +171,7 @@ def written(types, awaitable):
         yield "from .proxy import Proxy"
     hold = "" if awaitable else "Hold, "
     yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
-    yield "                      ScheduledJob)"
+    yield "                      QueuedJob, ScheduledJob)"
     yield "from .times import in_ms"
     yield ""
     yield 'K = TypeVar("K")'

@@ -38,6 +38,12 @@ for (const type of ['queue', 'joinable_queue']) {
       yield item;
     }
   });
+
+  /** Also takes what a `catch` has caught. */
+  const { fail } = PROXIES[type].prototype;
+  define(type, 'fail', function failWith(id, error, ...rest) {
+    return fail.call(this, id, error instanceof Error ? error.stack ?? String(error) : error, ...rest);
+  });
 }
 
 /**

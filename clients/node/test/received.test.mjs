@@ -154,3 +154,10 @@ test('50,000 calls at once', async () => {
   const sizes = await Promise.all(Array.from({ length: 50_000 }, () => jobs().size()));
   assert.equal(sizes.length, 50_000);
 });
+
+test('fail takes an error that was caught', async () => {
+  await begin({ fail: [says(null)] });
+  await jobs().fail(7, new RangeError('too far'), false);
+  const [{ args: [id, error, retry] }] = all('fail');
+  assert.deepEqual([id, error.split('\n')[0], retry], [7, 'RangeError: too far', false]);
+});

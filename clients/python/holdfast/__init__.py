@@ -16,12 +16,13 @@ from .holds import Held
 from .manager import Manager
 from .proxy import Proxy, pinned
 from .proxies import operations_of
+from .unreadable import Unreadable
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
     "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Proxy",
     "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
-    "WrongType", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
+    "Unreadable", "WrongType", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
 
 
 def _version() -> str:

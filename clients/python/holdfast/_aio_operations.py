@@ -5,7 +5,7 @@ from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, Typ
 from .aio_holds import Held
 from .aio_proxy import Answer, Proxy
 from .results import (Attempt, Created, DeadLetter, Delivery, MessageRange, Messages, ObjectCall,
-                      ScheduledJob)
+                      QueuedJob, ScheduledJob)
 from .times import in_ms
 
 K = TypeVar("K")
@@ -703,9 +703,13 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         leased by another session, already acknowledged, or gone back to the queue."""
         return self._call("acknowledge_many", ids)
 
+    def cancel_job(self, key_or_id: Any) -> Answer[bool]:
+        """Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one
+        that has it. Returns false if nothing was removed: a leased job stays with its worker."""
+        return self._call("cancel_job", key_or_id)
+
     def clear(self) -> Answer[int]:
-        """Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and dead letters
-        stay."""
+        """Removes all items that wait and all delayed ones. Returns how many. Leased items and dead letters stay."""
         return self._call("clear")
 
     def clear_dead_letters(self) -> Answer[int]:
@@ -718,13 +722,18 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
 
     def dead_letters(self, from_: int = 1, most: int = 100) -> Answer[List[DeadLetter]]:
         """Returns the dead letters with an id of at least from, the oldest first. Each has its id, its item, how often
-        it was delivered, and the reason: released, lease_over or session_ended. They stay in the queue. Returns at most
-        10,000, and fewer if they are large."""
+        it was delivered, the reason (released, lease_over or session_ended), and the last error that fail was given.
+        They stay in the queue. Returns at most 10,000, and fewer if they are large."""
         return self._call("dead_letters", from_, most)
 
     def delayed(self) -> Answer[int]:
         """Returns the number of items whose delay has not passed yet."""
         return self._call("delayed")
+
+    def delayed_jobs(self, after: int = 0, most: int = 100) -> Answer[List[QueuedJob]]:
+        """Returns the delayed jobs with an id greater than after, by id. Pass the last id to get the next page. Returns
+        at most 10,000, and fewer if they are large."""
+        return self._call("delayed_jobs", after, most)
 
     def drain(self, most: int = 10000) -> Answer[List[V]]:
         """Removes and returns the next items without waiting, up to most; an empty list if there is none, even if the
@@ -733,13 +742,19 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         return self._call("drain", most)
 
     def empty(self) -> Answer[bool]:
-        """Returns true if no item can be taken now."""
+        """Returns true if size is 0."""
         return self._call("empty")
 
     def extend(self, id: int, lease: float = 30.0) -> Answer[None]:
         """Sets the lease of an item to end lease from now. Fails with NotOwner if another session leased the item, or
         if it was acknowledged or went back to the queue."""
         return self._call("extend", id, in_ms(lease))
+
+    def fail(self, id: int, error: str, retry: bool = True, delay: float = 0.0) -> Answer[None]:
+        """Ends a delivery with an error, which the job keeps until the next one, also as a dead letter. With retry the
+        item goes back as by release, after delay; without, it becomes a dead letter at once. Of an error of more than
+        4,000 characters the beginning and the end are kept. Fails as release does."""
+        return self._call("fail", id, error, retry, in_ms(delay))
 
     def full(self) -> Answer[bool]:
         """Returns true if the queue holds maxsize items, leased and delayed ones included. Always false without
@@ -760,6 +775,12 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         """Removes and returns the next item without waiting. Fails with Empty if there is none, and with ShutDown as
         get does."""
         return self._call("get_nowait")
+
+    def job(self, key_or_id: Any) -> Answer[Optional[QueuedJob]]:
+        """Returns the job with this key, which is text, or this id, which put_job returns; null if there is none, for
+        example because it is done. Its state is waiting, delayed, leased or dead. A key finds the latest dead letter
+        only if no other job has it. The id of a delivery or of a dead letter is not that of its job."""
+        return self._call("job", key_or_id)
 
     def join(self, timeout: Optional[float] = None) -> Answer[bool]:
         """Waits until every item that was ever put is done. Returns true then, false if the wait ends first."""
@@ -784,22 +805,38 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         """Returns the number of items that are leased and not yet acknowledged."""
         return self._call("leased")
 
+    def pause(self) -> Answer[bool]:
+        """Pauses the queue: callers that take or lease wait as if it had no items. Everything else goes on: items can
+        be put, leases end, and delays pass. Returns false if it was paused already."""
+        return self._call("pause")
+
     def peek(self) -> Answer[V]:
         """Returns the next item without removing it. Fails with Empty if there is none."""
         return self._call("peek")
 
     def peek_many(self, most: int = 100) -> Answer[List[V]]:
-        """Returns the next items without removing them, in the order in which they will be taken. Returns at most
-        10,000, and fewer if they are large."""
+        """Returns the next items without removing them, in the order in which they will be taken; those that wait for
+        another of their group or key come last. Returns at most 10,000, and fewer if they are large."""
         return self._call("peek_many", most)
 
     def put(self, item: V, timeout: Optional[float] = None, delay: float = 0.0) -> Answer[None]:
         """Adds an item. Waits while the queue is full. With delay, up to 365 days, the item can be taken only after
         that time; it then takes the place of an item put at that moment, or in a priority queue its place among its
-        equals. Until then it counts for maxsize and join. After a restart of the host the delay starts again, in full.
-        Fails with Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a priority queue
-        cannot order the item with its others."""
+        equals. Until then it counts for maxsize and join. The delay goes on through restarts of the host. Fails with
+        Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a priority queue cannot
+        order the item with its others."""
         return self._call("put", item, in_ms(timeout), in_ms(delay))
+
+    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None, delay:
+                float = 0.0, if_taken: str = 'refuse', keep_key: float = 0.0, timeout:
+                Optional[float] = None) -> Answer[Optional[int]]:
+        """Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
+        leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
+        key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is leased,
+        unless a job already waits for that. With replace it takes the place of the one that waits or is delayed, and
+        runs after one that is leased. A key that is only kept always refuses. The group has at most 1,000 characters.
+        Otherwise as put_unique."""
+        return self._call("put_job", item, key, group, in_ms(delay), if_taken, in_ms(keep_key), in_ms(timeout))
 
     def put_many(self, items: List[V], timeout: Optional[float] = None, delay: float = 0.0) -> Answer[None]:
         """Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
@@ -829,6 +866,11 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         NotOwner if another session leased the item, or if it was acknowledged or went back to the queue."""
         return self._call("release", id, in_ms(delay))
 
+    def release_untried(self, ids: List[int]) -> Answer[List[int]]:
+        """Puts leased items that were not worked on back at the front, in their order, at most 10,000 at once. These
+        deliveries do not count for max_deliveries. Returns the ids that were not the caller's any more."""
+        return self._call("release_untried", ids)
+
     def requeue_dead_letter(self, id: int) -> Answer[None]:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
         has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
@@ -840,10 +882,28 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
 
+    def resume(self) -> Answer[bool]:
+        """Ends a pause. Returns false if the queue was not paused."""
+        return self._call("resume")
+
+    def run_now(self, key_or_id: Any) -> Answer[bool]:
+        """Ends the delay of a job and moves it to the front. It still waits for its group, and in a priority queue for
+        smaller items. A dead job is requeued first, with a new id, which fails as requeue_dead_letter does. Returns
+        false if there is no such job, or it is leased."""
+        return self._call("run_now", key_or_id)
+
     def set_aside(self) -> Answer[bool]:
-        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
-        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
+        """Moves an item that its readers cannot open to the dead letters, without returning it: the one that went back
+        from the session's last call that took items, or else the next one. Returns false if it is not there. If several
+        went back, returns false, and the session gets them one at a time to find out which it is. Fails with Denied for
+        callers without a session."""
         return self._call("set_aside")
+
+    def set_aside_one(self, error: str, id: Optional[int] = None, position: int = 0) -> Answer[bool]:
+        """As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
+        else the one at this position, from 0, of those that went back from its last call. The dead letter has the
+        error."""
+        return self._call("set_aside_one", error, id, position)
 
     def shutdown(self, immediate: bool = False) -> Answer[None]:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -853,11 +913,13 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         return self._call("shutdown", immediate)
 
     def size(self) -> Answer[int]:
-        """Returns the number of items that can be taken now, without leased and delayed ones."""
+        """Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+        group or key, or for the end of a pause."""
         return self._call("size")
 
     def qsize(self) -> Answer[int]:
-        """Returns the number of items that can be taken now, without leased and delayed ones."""
+        """Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+        group or key, or for the end of a pause."""
         return self._call("size")
 
     def take_dead_letter(self, id: Optional[int] = None) -> Answer[DeadLetter]:
@@ -1284,9 +1346,13 @@ class QueueOperations(ObjectOperations, Generic[V]):
         leased by another session, already acknowledged, or gone back to the queue."""
         return self._call("acknowledge_many", ids)
 
+    def cancel_job(self, key_or_id: Any) -> Answer[bool]:
+        """Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one
+        that has it. Returns false if nothing was removed: a leased job stays with its worker."""
+        return self._call("cancel_job", key_or_id)
+
     def clear(self) -> Answer[int]:
-        """Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and dead letters
-        stay."""
+        """Removes all items that wait and all delayed ones. Returns how many. Leased items and dead letters stay."""
         return self._call("clear")
 
     def clear_dead_letters(self) -> Answer[int]:
@@ -1299,13 +1365,18 @@ class QueueOperations(ObjectOperations, Generic[V]):
 
     def dead_letters(self, from_: int = 1, most: int = 100) -> Answer[List[DeadLetter]]:
         """Returns the dead letters with an id of at least from, the oldest first. Each has its id, its item, how often
-        it was delivered, and the reason: released, lease_over or session_ended. They stay in the queue. Returns at most
-        10,000, and fewer if they are large."""
+        it was delivered, the reason (released, lease_over or session_ended), and the last error that fail was given.
+        They stay in the queue. Returns at most 10,000, and fewer if they are large."""
         return self._call("dead_letters", from_, most)
 
     def delayed(self) -> Answer[int]:
         """Returns the number of items whose delay has not passed yet."""
         return self._call("delayed")
+
+    def delayed_jobs(self, after: int = 0, most: int = 100) -> Answer[List[QueuedJob]]:
+        """Returns the delayed jobs with an id greater than after, by id. Pass the last id to get the next page. Returns
+        at most 10,000, and fewer if they are large."""
+        return self._call("delayed_jobs", after, most)
 
     def drain(self, most: int = 10000) -> Answer[List[V]]:
         """Removes and returns the next items without waiting, up to most; an empty list if there is none, even if the
@@ -1314,7 +1385,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
         return self._call("drain", most)
 
     def empty(self) -> Answer[bool]:
-        """Returns true if no item can be taken now."""
+        """Returns true if size is 0."""
         return self._call("empty")
 
     def extend(self, id: int, lease: float = 30.0) -> Answer[None]:
@@ -1342,6 +1413,12 @@ class QueueOperations(ObjectOperations, Generic[V]):
         get does."""
         return self._call("get_nowait")
 
+    def job(self, key_or_id: Any) -> Answer[Optional[QueuedJob]]:
+        """Returns the job with this key, which is text, or this id, which put_job returns; null if there is none, for
+        example because it is done. Its state is waiting, delayed, leased or dead. A key finds the latest dead letter
+        only if no other job has it. The id of a delivery or of a dead letter is not that of its job."""
+        return self._call("job", key_or_id)
+
     def join(self, timeout: Optional[float] = None) -> Answer[bool]:
         """Waits until every item that was ever put is done. Returns true then, false if the wait ends first."""
         return self._call("join", in_ms(timeout))
@@ -1365,14 +1442,30 @@ class QueueOperations(ObjectOperations, Generic[V]):
         """Returns the number of items that are leased and not yet acknowledged."""
         return self._call("leased")
 
+    def pause(self) -> Answer[bool]:
+        """Pauses the queue: callers that take or lease wait as if it had no items. Everything else goes on: items can
+        be put, leases end, and delays pass. Returns false if it was paused already."""
+        return self._call("pause")
+
     def peek(self) -> Answer[V]:
         """Returns the next item without removing it. Fails with Empty if there is none."""
         return self._call("peek")
 
     def peek_many(self, most: int = 100) -> Answer[List[V]]:
-        """Returns the next items without removing them, in the order in which they will be taken. Returns at most
-        10,000, and fewer if they are large."""
+        """Returns the next items without removing them, in the order in which they will be taken; those that wait for
+        another of their group or key come last. Returns at most 10,000, and fewer if they are large."""
         return self._call("peek_many", most)
+
+    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None, delay:
+                float = 0.0, if_taken: str = 'refuse', keep_key: float = 0.0, timeout:
+                Optional[float] = None) -> Answer[Optional[int]]:
+        """Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
+        leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
+        key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is leased,
+        unless a job already waits for that. With replace it takes the place of the one that waits or is delayed, and
+        runs after one that is leased. A key that is only kept always refuses. The group has at most 1,000 characters.
+        Otherwise as put_unique."""
+        return self._call("put_job", item, key, group, in_ms(delay), if_taken, in_ms(keep_key), in_ms(timeout))
 
     def put_many(self, items: List[V], timeout: Optional[float] = None, delay: float = 0.0) -> Answer[None]:
         """Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
@@ -1402,6 +1495,11 @@ class QueueOperations(ObjectOperations, Generic[V]):
         NotOwner if another session leased the item, or if it was acknowledged or went back to the queue."""
         return self._call("release", id, in_ms(delay))
 
+    def release_untried(self, ids: List[int]) -> Answer[List[int]]:
+        """Puts leased items that were not worked on back at the front, in their order, at most 10,000 at once. These
+        deliveries do not count for max_deliveries. Returns the ids that were not the caller's any more."""
+        return self._call("release_untried", ids)
+
     def requeue_dead_letter(self, id: int) -> Answer[None]:
         """Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none
         has this id, ValueError if its key is taken again, and otherwise as put_nowait does."""
@@ -1413,10 +1511,21 @@ class QueueOperations(ObjectOperations, Generic[V]):
         with ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
 
-    def set_aside(self) -> Answer[bool]:
-        """Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
-        does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session."""
-        return self._call("set_aside")
+    def resume(self) -> Answer[bool]:
+        """Ends a pause. Returns false if the queue was not paused."""
+        return self._call("resume")
+
+    def run_now(self, key_or_id: Any) -> Answer[bool]:
+        """Ends the delay of a job and moves it to the front. It still waits for its group, and in a priority queue for
+        smaller items. A dead job is requeued first, with a new id, which fails as requeue_dead_letter does. Returns
+        false if there is no such job, or it is leased."""
+        return self._call("run_now", key_or_id)
+
+    def set_aside_one(self, error: str, id: Optional[int] = None, position: int = 0) -> Answer[bool]:
+        """As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
+        else the one at this position, from 0, of those that went back from its last call. The dead letter has the
+        error."""
+        return self._call("set_aside_one", error, id, position)
 
     def shutdown(self, immediate: bool = False) -> Answer[None]:
         """Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -1426,11 +1535,13 @@ class QueueOperations(ObjectOperations, Generic[V]):
         return self._call("shutdown", immediate)
 
     def size(self) -> Answer[int]:
-        """Returns the number of items that can be taken now, without leased and delayed ones."""
+        """Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+        group or key, or for the end of a pause."""
         return self._call("size")
 
     def qsize(self) -> Answer[int]:
-        """Returns the number of items that can be taken now, without leased and delayed ones."""
+        """Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+        group or key, or for the end of a pause."""
         return self._call("size")
 
     def take_dead_letter(self, id: Optional[int] = None) -> Answer[DeadLetter]:

@@ -141,7 +141,7 @@ class Connection:
             finally:
                 del error  # whose traceback has this frame: it should end when it was handled
         try:
-            value = session.value(call.body)
+            value = session.result(call)
         except BaseException:  # it cannot be opened here
             self._undo(call)
             raise

@@ -11,6 +11,7 @@ from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
 from .times import in_ms
+from .unreadable import error_text
 from .values import encoded, encoded_named
 
 K = TypeVar("K")
@@ -128,6 +129,16 @@ class Queue(operations.QueueOperations[V]):
         if key is not None:
             return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
         return self._call("put", item, in_ms(timeout), in_ms(delay))
+
+    def fail(self, id: int, error: object, retry: bool = True, delay: float = 0) -> Answer[None]:
+        """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as
+        by release; without, it becomes a dead letter at once."""
+        return self._call("fail", id, error_text(error), retry, in_ms(delay))
+
+    def set_aside(self) -> Answer[bool]:
+        """Moves the item that this program last failed to open to the dead letters, or else the next one. Returns
+        false if it is not there any more."""
+        return self._call(*self._line.session.unopened.setting_aside(self))
 
     async def __aiter__(self) -> AsyncIterator[V]:
         while True:

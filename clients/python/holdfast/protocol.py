@@ -14,6 +14,7 @@ from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Opti
 from .errors import (BY_CODE, Denied, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge, Unavailable,
                      Unknown, came_late, error_of)
 from .traces import API as TRACING, trace_fields
+from .unreadable import Unopened
 from .values import Opener, from_json
 
 Address = Tuple[str, int]
@@ -88,6 +89,7 @@ class Call:
     bound = False  # whether it was repeated, and so means the object that it was first sent to
     errand = False  # whether it is repeated, however long that takes, until it is answered or the session ends
     over = False  # whether the program has its outcome, or gave up
+    stays_leased = False  # whether it has leased items that cannot be opened
     body: Any = None
     error: Optional[BaseException] = None
     wake: Any = None
@@ -201,6 +203,7 @@ class Session:
 
     def __init__(self, settings: Settings, opener: Opener) -> None:
         self.settings, self.opener = settings, opener
+        self.unopened = Unopened(opener)
         self.pending: Dict[int, Call] = {}  # the unanswered calls by number, the oldest first
         self.kept: Dict[int, Call] = {}  # those whose answer the program does not have yet, but the host can take back
         self.last = 0  # the number of the latest call
@@ -339,6 +342,13 @@ class Session:
         result = body.get("result")
         return from_json(result) if type(result) is dict else result  # a large number
 
+    def result(self, call: Call) -> Any:
+        """The result of a call for the program. Some calls of a queue do without the items that cannot be opened."""
+        try:
+            return self.value(call.body)
+        except Exception as error:
+            return self.unopened.despite(call, error)
+
     def again(self, call: Call) -> bytes:
         """What to send for an unanswered call on another connection. If it was sent before, it may have run. So it must
         not reach another object, which now has the same name."""
@@ -468,7 +478,9 @@ def undo_of(call: Call, session: Session) -> Optional[Tuple[str, str]]:
     rest = '"' + "".join(holder[1:])
     if call.op in ("acquire", "acquire_read", "acquire_write"):
         return (call.op.replace("acquire", "release"), rest) if (call.body or {}).get("result") is True else None
-    if call.op.startswith("lease"):
+    if call.stays_leased:
+        return None
+    if call.op.startswith("lease") and "confirm" not in (call.body or ()):  # put_back counts no delivery
         try:
             lease = session.value(call.body)
         except Exception:

@@ -11,6 +11,7 @@ from .errors import NoSuchOperation
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .proxy import Proxy, classes
 from .times import in_ms, wait_of
+from .unreadable import error_text
 from .values import encoded_named
 
 __all__ = ["Array", "Barrier", "BoundedSemaphore", "Condition", "Counter", "Dict", "Event", "JoinableQueue", "Latch",
@@ -299,6 +300,16 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
         over."""
         wait = wait_of(block, timeout)
         return self._call("get") if wait is None else self._call("get", wait)
+
+    def fail(self, id: int, error: object, retry: bool = True, delay: float = 0) -> None:
+        """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as
+        by release; without, it becomes a dead letter at once."""
+        return self._call("fail", id, error_text(error), retry, in_ms(delay))
+
+    def set_aside(self) -> bool:
+        """Moves the item that this program last failed to open to the dead letters, or else the next one. Returns
+        false if it is not there any more."""
+        return self._call(*self._line.session.unopened.setting_aside(self))
 
     def join(self, timeout: Optional[float] = None) -> Any:
         """Waits until every item that was ever put is done."""

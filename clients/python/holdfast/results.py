@@ -19,13 +19,31 @@ class Delivery(TypedDict):
     lease_ms: int
 
 
-class DeadLetter(TypedDict):
-    """An item that was given out too often. `reason` says how its last lease ended."""
+class _WithError(TypedDict, total=False):
+    error: str
+
+
+class DeadLetter(_WithError):
+    """An item that was given out too often, or given up. `reason` says how its last lease ended. It has an `error` only
+    if `fail` was given one."""
 
     id: int
     item: Any
     count: int
     reason: str
+
+
+class QueuedJob(TypedDict):
+    """An item of a queue. `state` is waiting, delayed, leased or dead; `left_ms` is the rest of its delay or lease."""
+
+    id: int
+    item: Any
+    state: str
+    key: Optional[str]
+    group: Optional[str]
+    count: int
+    left_ms: Optional[int]
+    error: Optional[str]
 
 
 class Attempt(TypedDict):

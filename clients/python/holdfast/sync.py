@@ -225,7 +225,7 @@ class Connection:
                 raise error
             finally:
                 del error  # whose traceback has this frame: it should end when it was handled
-        value = session.value(call.body)  # if it cannot be opened here, the call is undone
+        value = session.result(call)  # if it cannot be opened here, the call is undone
         if "confirm" in call.body or call.op in TAKING:
             self._confirm(call)
         return value

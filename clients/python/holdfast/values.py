@@ -147,13 +147,22 @@ class Opener:
                     "class, use Manager(…, instances=True); do so only if you trust everybody who has the host's key"
                     % (module, name))
 
+        class PartReader(Reader):
+            def persistent_load(self, origin: str) -> Any:
+                return self.find_class(*origin.split(" ", 1))
+
         self._reader: Type[pickle.Unpickler] = Reader
+        self._part_reader: Type[pickle.Unpickler] = PartReader
 
     def pickled(self, text: str) -> Any:
         return self.loads(binascii.a2b_base64(text))
 
     def loads(self, data: bytes) -> Any:
         return self._reader(io.BytesIO(data)).load()
+
+    def loads_part(self, data: bytes) -> Any:
+        """The same for a pickle of `unreadable`, whose persistent ids name the classes."""
+        return self._part_reader(io.BytesIO(data)).load()
 
     def instance(self, value: Any) -> Optional[BaseException]:
         """The exception itself, which an error may have as {"$bytes": …}. None if it may or can not be opened."""

@@ -37,6 +37,7 @@ public final class RecordShape implements Conversion {
   private final StringValue[] names;
   private final Conversion[] conversions;
   private final MethodHandle[] accessors;
+  private final boolean[] absentIfEmpty;
   private final LazyHandle constructor;
 
   /** The shape of a fact: what may be null in it is an {@code Optional}. */
@@ -58,6 +59,7 @@ public final class RecordShape implements Conversion {
     names = new StringValue[components.length];
     conversions = new Conversion[components.length];
     accessors = new MethodHandle[components.length];
+    absentIfEmpty = new boolean[components.length];
     Set<StringValue> taken = new HashSet<>();
     try {
       MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
@@ -68,6 +70,7 @@ public final class RecordShape implements Conversion {
               + names[i].value() + "' as values; rename one");
         }
         conversions[i] = conversion(components[i], record, parts);
+        absentIfEmpty[i] = components[i].isAnnotationPresent(AbsentIfEmpty.class);
         accessors[i] = lookup.unreflect(components[i].getAccessor()).asType(ACCESSOR);
       }
       Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -152,7 +155,10 @@ public final class RecordShape implements Conversion {
     }
     Map<Value, Value> entries = new LinkedHashMap<>(2 * names.length);
     for (int i = 0; i < names.length; i++) {
-      entries.put(names[i], value(object, i));
+      Value part = value(object, i);
+      if (!absentIfEmpty[i] || part != Value.none()) {
+        entries.put(names[i], part);
+      }
     }
     return new DictValue(entries);
   }

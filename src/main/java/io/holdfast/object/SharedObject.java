@@ -241,6 +241,12 @@ public abstract class SharedObject<F> {
     turn.commit(fact);
   }
 
+  /** False while some hosts of the cluster cannot read this fact. */
+  @ApiStatus.Internal
+  protected final boolean canCommit(F fact) {
+    return turn.live().type.facts().isReadable(fact, turn.live().host.journal().protocol());
+  }
+
   /** Opens a line of waiting callers. They are served in order of arrival while the condition holds. */
   protected final WaitLine openWhile(BooleanSupplier open) {
     return open(WaitLine.Purpose.EVENT, open);

@@ -6,6 +6,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Limits the values of one answer, by number and so that they fit a frame. The first value always fits, so a caller
@@ -62,10 +63,18 @@ final class Bulk {
 
   /** Returns true, and counts the value, if it fits. */
   boolean admits(Value value) {
+    return admits(value, List.of());
+  }
+
+  /** As above, for a value that comes with texts. */
+  boolean admits(Value value, List<Optional<String>> texts) {
     if (admitted == most) {
       return false;
     }
     long heavier = weight + Weight.of(List.of(value), HEAVIEST);
+    for (Optional<String> text : texts) {
+      heavier += text.map(String::length).orElse(0);
+    }
     if (admitted > 0 && heavier > HEAVIEST) {
       return false;
     }

@@ -20,6 +20,7 @@ final class PriorityOrder implements QueueOrder {
   private static final Comparator<Held> ORDER = PriorityOrder::compare;
 
   private final UndoLog undos;
+  private final ArrivalIndex index = new ArrivalIndex();
   private TreeSet<Held> items = new TreeSet<>(ORDER);
   private final TreeSet<Held> lent = new TreeSet<>(ORDER);
 
@@ -51,7 +52,18 @@ final class PriorityOrder implements QueueOrder {
 
   @Override
   public void add(Held item) {
-    undos.add(items, item);
+    came(item);
+    undos.add(() -> went(item));
+  }
+
+  private void came(Held item) {
+    items.add(item);
+    index.add(item);
+  }
+
+  private void went(Held item) {
+    items.remove(item);
+    index.remove(item);
   }
 
   @Override
@@ -62,8 +74,27 @@ final class PriorityOrder implements QueueOrder {
   @Override
   public Held take() {
     Held item = items.pollFirst();
-    undos.add(() -> items.add(item));
+    index.remove(item);
+    undos.add(() -> came(item));
     return item;
+  }
+
+  @Override
+  public Held find(long arrival) {
+    return index.find(arrival, items::stream);
+  }
+
+  @Override
+  public Held remove(long arrival) {
+    Held item = find(arrival);
+    went(item);
+    undos.add(() -> came(item));
+    return item;
+  }
+
+  @Override
+  public void replace(long arrival, Value item) {
+    add(remove(arrival).with(item));
   }
 
   @Override
@@ -74,7 +105,7 @@ final class PriorityOrder implements QueueOrder {
   @Override
   public void putBack(Held item) {
     undos.remove(lent, item);
-    undos.add(items, item);
+    add(item);
   }
 
   @Override
@@ -90,8 +121,13 @@ final class PriorityOrder implements QueueOrder {
   @Override
   public void clear() {
     TreeSet<Held> before = items;
-    undos.add(() -> items = before);
-    items = new TreeSet<>(ORDER);
+    undos.add(() -> become(before));
+    become(new TreeSet<>(ORDER));
+  }
+
+  private void become(TreeSet<Held> others) {
+    items = others;
+    index.forget();
   }
 
   @Override

@@ -3,12 +3,13 @@ package io.holdfast.types;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.overview.Use;
+import io.holdfast.types.DeadLetterList.Letter;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows, removes and requeues the dead letters of a queue. */
+/** Makes, shows, removes and requeues the dead letters of a queue. */
 final class QueueDeadLetters {
   private final QueueObject queue;
   private final QueueState state;
@@ -23,23 +24,37 @@ final class QueueDeadLetters {
     this.state = state;
   }
 
+  /** An item becomes a dead letter. @param session had it last @param death says so */
+  void bury(long arrival, String session, QueueFact death) {
+    QueueFact.DeadJob job = new QueueFact.DeadJob(state.deaths() + 1, arrival,
+        Optional.ofNullable(state.groups.of(arrival)), state.errorOf(arrival));
+    long dropped = state.dropped();
+    queue.make(death);
+    if (queue.canMake(job)) { // until then no item has a group or an error
+      queue.make(job);
+    }
+    noteDeath(session);
+    queue.dropped(state.dropped() - dropped, "dead letters", "The queue keeps only its latest " + state.mostDeadLetters
+        + ". Mend what makes the jobs fail, requeue or take dead letters, or raise max_dead_letters.");
+  }
+
   Future<List<DeadLetter<Value>>> deadLetters(long from, int most) {
     Bulk room = new Bulk(most);
-    return Future.succeededFuture(state.deadLetters.tailMap(from, true).values().stream()
-        .takeWhile(letter -> room.admits(letter.item())).toList());
+    return Future.succeededFuture(state.deadLetters.from(from).map(Letter::shown)
+        .takeWhile(letter -> room.admits(letter.item(), List.of(letter.error()))).toList());
   }
 
   Future<DeadLetter<Value>> takeDeadLetter(Optional<Long> id) {
-    if (id.isEmpty() && state.deadLetters.isEmpty()) {
+    Letter letter = id.map(this::requireDeadLetter).orElseGet(state.deadLetters::oldest);
+    if (letter == null) {
       throw new Empty("the queue has no dead letters");
     }
-    DeadLetter<Value> letter = requireDeadLetter(id.orElseGet(state.deadLetters::firstKey));
-    queue.make(new QueueFact.DeadLetterTaken(letter.id()));
-    return Future.succeededFuture(letter);
+    queue.make(new QueueFact.DeadLetterTaken(letter.number()));
+    return Future.succeededFuture(letter.shown());
   }
 
-  private DeadLetter<Value> requireDeadLetter(long id) {
-    DeadLetter<Value> letter = state.deadLetters.get(id);
+  private Letter requireDeadLetter(long id) {
+    Letter letter = state.deadLetters.get(id);
     if (letter == null) {
       throw new Failed("KeyError", "no dead letter has the id " + id + "; dead_letters lists them",
           List.of(Value.of(id)), "");
@@ -48,35 +63,37 @@ final class QueueDeadLetters {
   }
 
   Future<Void> requeueDeadLetter(long id) {
-    DeadLetter<Value> letter = requireDeadLetter(id);
-    queue.puts.requireOpen();
-    if (!queue.puts.hasRoom(1)) {
-      throw queue.puts.noRoom();
-    }
-    if (isKeyTaken(id)) {
-      throw new Failed("ValueError", "the queue has another item with the key '" + state.keys.ofDeadLetter(id).key()
-          + "', or keeps the key; requeue the dead letter later, or take it");
-    }
-    state.items.requirePlaces(List.of(letter.item()));
+    requireRequeueable(requireDeadLetter(id));
     queue.make(new QueueFact.Requeued(id));
     return QueueObject.DONE;
   }
 
-  private boolean isKeyTaken(long deadLetter) {
-    QueueFact.Named name = state.keys.ofDeadLetter(deadLetter);
-    return name != null && state.keys.isTaken(name.key());
+  void requireRequeueable(Letter letter) {
+    queue.puts.requireOpen();
+    if (!queue.puts.hasRoom(1)) {
+      throw queue.puts.noRoom();
+    }
+    if (isKeyTaken(letter)) {
+      throw new Failed("ValueError", "the queue has another item with the key '" + letter.name().orElseThrow().key()
+          + "', or keeps the key; requeue the dead letter later, or take it");
+    }
+    state.items.requirePlaces(List.of(letter.item()));
+  }
+
+  private boolean isKeyTaken(Letter letter) {
+    return letter.name().filter(name -> state.keys.isTaken(name.key())).isPresent();
   }
 
   Future<Integer> requeueDeadLetters(int most) {
     queue.puts.requireOpen();
     Bulk.requireMost(most);
     int requeued = 0;
-    for (DeadLetter<Value> letter : List.copyOf(state.deadLetters.values())) {
+    for (Letter letter : state.deadLetters.from(0).toList()) {
       if (!queue.puts.hasRoom(1) || requeued == most) {
         break;
       }
-      if (!isKeyTaken(letter.id()) && queue.puts.hasPlace(letter.item())) {
-        queue.make(new QueueFact.Requeued(letter.id()));
+      if (!isKeyTaken(letter) && queue.puts.hasPlace(letter.item())) {
+        queue.make(new QueueFact.Requeued(letter.number()));
         requeued++;
       }
     }
@@ -91,7 +108,7 @@ final class QueueDeadLetters {
     return Future.succeededFuture(dropped);
   }
 
-  void noteDeath(String session) {
+  private void noteDeath(String session) {
     long now = queue.clockMs();
     deaths = deaths > 0 && now - diedMs < Use.NEW_DEATH_MS ? deaths + 1 : 1;
     diedMs = now;
@@ -100,8 +117,8 @@ final class QueueDeadLetters {
 
   /** How the queue is used, with its latest dead letters. */
   Use use() {
-    long out = state.arrivals() - state.items.size() - state.delays.size();
-    return new Use.Queue(state.items.size(), state.leases.size(), state.deadLetters.size(),
+    long out = state.arrivals() - state.waiting() - state.delays.size();
+    return new Use.Queue(state.waiting(), state.leases.size(), state.deadLetters.size(),
         Math.max(0, queue.maxsize), state.arrivals(), out, queue.takes.taker(), deaths, queue.clockMs() - diedMs,
         diedBy);
   }

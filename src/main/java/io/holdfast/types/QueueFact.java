@@ -1,6 +1,8 @@
 package io.holdfast.types;
 
+import io.holdfast.journal.SinceProtocol;
 import io.holdfast.value.Value;
+import java.util.Optional;
 
 /**
  * What happens to a queue. Items are numbered in order of arrival; deliveries and dead letters have numbers of their
@@ -95,6 +97,9 @@ sealed interface QueueFact {
    * @param deliveries how many times it has been delivered with a lease
    */
   record Held(long arrival, Value item, int deliveries) implements QueueFact {
+    Held with(Value other) {
+      return new Held(arrival, other, deliveries);
+    }
   }
 
   /** In a snapshot: a delayed item. */
@@ -138,5 +143,76 @@ sealed interface QueueFact {
 
   /** In a snapshot: a dead letter had this key. */
   record NamedDead(long number, String key, long keepMs) implements QueueFact {
+  }
+
+  /** No items can be taken, or they can be again. */
+  @SinceProtocol(3)
+  record Paused(boolean paused) implements QueueFact {
+  }
+
+  /** A leased item went back to where it was taken from, and this delivery does not count. */
+  @SinceProtocol(3)
+  record Untried(long id) implements QueueFact {
+  }
+
+  /** A worker has failed at an item. */
+  @SinceProtocol(3)
+  record Erred(long arrival, String error) implements QueueFact {
+  }
+
+  /** The item that comes next, or an item of a snapshot, is in this group. */
+  @SinceProtocol(3)
+  record Grouped(long arrival, String group) implements QueueFact {
+  }
+
+  /** The same for a key that another item has: it waits until that one is gone, and then takes the key. */
+  @SinceProtocol(3)
+  record Follows(long arrival, String key, long keepMs) implements QueueFact {
+  }
+
+  /** In a snapshot: an item that waits for another of its group or with its key. */
+  @SinceProtocol(3)
+  record Blocked(long arrival, Value item, int deliveries) implements QueueFact {
+  }
+
+  /** An item that waited or was delayed was removed. */
+  @SinceProtocol(3)
+  record Cancelled(long arrival) implements QueueFact {
+  }
+
+  /** An item that waits has another value. */
+  @SinceProtocol(3)
+  record Replaced(long arrival, Value item) implements QueueFact {
+  }
+
+  /** An item is delayed no longer, and is next unless it waits for another. */
+  @SinceProtocol(3)
+  record Hurried(long arrival) implements QueueFact {
+  }
+
+  /** A dead letter became a new item again, and was hurried. */
+  @SinceProtocol(3)
+  record Revived(long number) implements QueueFact {
+  }
+
+  /** An item that waited became a dead letter. Otherwise as {@link Died}. */
+  @SinceProtocol(3)
+  record SetAside(long arrival) implements QueueFact {
+  }
+
+  /** What a dead letter was as an item. */
+  @SinceProtocol(3)
+  record DeadJob(long number, long arrival, Optional<String> group, Optional<String> error) implements QueueFact {
+  }
+
+  /** As {@link PutBack}, for an item with a group or an error. */
+  @SinceProtocol(3)
+  record JobPutBack(Held held, Optional<Named> name, Optional<String> group, Optional<String> error)
+      implements QueueFact {
+  }
+
+  /** A dead letter that was taken is back, with what it was as an item. */
+  @SinceProtocol(3)
+  record DeadJobPutBack(Buried buried, Optional<NamedDead> name, DeadJob job) implements QueueFact {
   }
 }

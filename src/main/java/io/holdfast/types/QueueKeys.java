@@ -1,5 +1,6 @@
 package io.holdfast.types;
 
+import io.holdfast.types.QueueFact.Follows;
 import io.holdfast.types.QueueFact.KeyKept;
 import io.holdfast.types.QueueFact.Named;
 import java.util.Comparator;
@@ -11,19 +12,19 @@ import java.util.stream.Stream;
 
 /**
  * The keys of a queue's items. A key is taken while its item waits, is delayed or is leased, and then for as long as
- * the caller said. A dead letter remembers its key, and takes it again when it becomes an item.
+ * the caller said. One more item with the key may follow: it takes the key when the first is gone.
  *
  * <p>Items are known by their arrival, which stays the same wherever they are. So they need no field for a key, and
  * queues without keys pay nothing for it.
  */
 final class QueueKeys {
-  private static final long NOBODY = 0;
+  private static final long NOBODY = QueueState.NOBODY;
 
   private final UndoLog undos;
   private final Lifetimes<String> ends;
   private final Map<String, Long> taken = new HashMap<>(0); // arrival by key; NOBODY if only the key is left
   private final Map<Long, Named> items = new HashMap<>(0); // by arrival
-  private final Map<Long, Named> deadLetters = new HashMap<>(0); // by number
+  private final Map<String, Long> followers = new HashMap<>(0); // arrival by key
 
   /** @param ends of keys whose items are done */
   QueueKeys(UndoLog undos, Lifetimes<String> ends) {
@@ -37,17 +38,27 @@ final class QueueKeys {
 
   /** Whether an item that was taken may come back: no other has come with its key. */
   boolean isFreeFor(Named name) {
-    return taken.getOrDefault(name.key(), NOBODY) == NOBODY;
+    return holderOf(name.key()) == NOBODY;
   }
 
   /** The key of an item; null if it has none. */
   Named ofItem(long arrival) {
-    return items.get(arrival);
+    return items.isEmpty() ? null : items.get(arrival);
   }
 
-  /** The key of a dead letter; null if it has none. */
-  Named ofDeadLetter(long number) {
-    return deadLetters.get(number);
+  /** The item that has taken the key; {@link QueueState#NOBODY} if there is none. */
+  long holderOf(String key) {
+    return taken.getOrDefault(key, NOBODY);
+  }
+
+  /** The item that takes the key next; as above. */
+  long followerOf(String key) {
+    return followers.getOrDefault(key, NOBODY);
+  }
+
+  boolean isFollower(long arrival) {
+    Named name = followers.isEmpty() ? null : ofItem(arrival);
+    return name != null && followerOf(name.key()) == arrival;
   }
 
   // ---------------------------------------------------------------- change
@@ -58,14 +69,34 @@ final class QueueKeys {
     ends.remove(name.key());
   }
 
-  /** The item was taken for good, or acknowledged. */
-  void done(long arrival) {
-    Named name = remove(items, arrival);
-    if (name != null && name.keepMs() > 0) {
+  void follow(Follows next) {
+    undos.put(followers, next.key(), next.arrival());
+    undos.put(items, next.arrival(), new Named(next.arrival(), next.key(), next.keepMs()));
+  }
+
+  /**
+   * The item is gone. Returns the one that has taken its key; {@link QueueState#NOBODY} if there is none.
+   *
+   * @param isDone whether it was taken for good or acknowledged
+   */
+  long leave(long arrival, boolean isDone) {
+    Named name = items.isEmpty() ? null : undos.remove(items, arrival);
+    if (name == null) {
+      return NOBODY;
+    }
+    Long follower = undos.remove(followers, name.key());
+    if (follower != null) {
+      if (follower == arrival) {
+        return NOBODY;
+      }
+      undos.put(taken, name.key(), follower);
+      return follower;
+    } else if (isDone && name.keepMs() > 0) {
       keep(new KeyKept(name.key(), name.keepMs()));
-    } else if (name != null) {
+    } else {
       undos.remove(taken, name.key());
     }
+    return NOBODY;
   }
 
   void keep(KeyKept kept) {
@@ -79,70 +110,24 @@ final class QueueKeys {
     undos.remove(taken, key);
   }
 
-  /** The item was dropped, and nobody has done it. */
-  void drop(long arrival) {
-    Named name = remove(items, arrival);
-    if (name != null) {
-      undos.remove(taken, name.key());
-    }
-  }
-
   /** All items were dropped but these. */
   void dropAllBut(Stream<Long> arrivals) {
     if (!items.isEmpty()) {
       Set<Long> dropped = new HashSet<>(items.keySet());
       arrivals.forEach(dropped::remove);
-      dropped.forEach(this::drop);
+      dropped.forEach(arrival -> leave(arrival, false));
     }
-  }
-
-  /** The item became the dead letter of that number. */
-  void die(long arrival, long number) {
-    Named name = ofItem(arrival);
-    if (name != null) {
-      drop(arrival);
-      bury(number, name);
-    }
-  }
-
-  void bury(long number, Named name) {
-    undos.put(deadLetters, number, name);
-  }
-
-  /** The dead letter became the item of that arrival. */
-  void revive(long number, long arrival) {
-    Named name = remove(deadLetters, number);
-    if (name != null) {
-      take(new Named(arrival, name.key(), name.keepMs()));
-    }
-  }
-
-  /** The dead letter is gone. */
-  void forget(long number) {
-    remove(deadLetters, number);
-  }
-
-  void forgetDeadLetters() {
-    if (!deadLetters.isEmpty()) {
-      undos.clear(deadLetters);
-    }
-  }
-
-  private Named remove(Map<Long, Named> names, long number) {
-    return names.isEmpty() ? null : undos.remove(names, number);
   }
 
   // ---------------------------------------------------------------- the whole
 
   Stream<QueueFact> snapshot() {
-    if (taken.isEmpty() && deadLetters.isEmpty()) {
+    if (taken.isEmpty()) {
       return Stream.empty();
     }
-    return Stream.of(items.values().stream().sorted(Comparator.comparingLong(Named::arrival)),
+    return Stream.concat(items.values().stream().sorted(Comparator.comparingLong(Named::arrival))
+            .map(name -> isFollower(name.arrival()) ? new Follows(name.arrival(), name.key(), name.keepMs()) : name),
         taken.entrySet().stream().filter(key -> key.getValue() == NOBODY).map(Map.Entry::getKey).sorted()
-            .map(key -> new KeyKept(key, ends.lastsMs(key))),
-        deadLetters.entrySet().stream().sorted(Map.Entry.comparingByKey())
-            .map(dead -> new QueueFact.NamedDead(dead.getKey(), dead.getValue().key(), dead.getValue().keepMs())))
-        .flatMap(part -> part);
+            .map(key -> new KeyKept(key, ends.lastsMs(key))));
   }
 }

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.types.QueueFact.Lent;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,14 +31,53 @@ final class QueueLeases {
     String session = queue.requireSession();
     List<Long> others = new ArrayList<>();
     for (long id : ids) {
-      Lent lease = state.leases.get(id);
-      if (lease != null && lease.session().equals(session)) {
+      if (ownedBy(session, id) != null) {
         queue.make(new QueueFact.Acknowledged(id));
       } else {
         others.add(id);
       }
     }
     return Future.succeededFuture(others);
+  }
+
+  /** The latest goes back first, so that the items are in their old order again. */
+  Future<List<Long>> releaseUntried(List<Long> ids) {
+    Bulk.requireAtMost(ids, "ids");
+    String session = queue.requireSession();
+    Map<Boolean, List<Long>> owned = ids.stream().distinct()
+        .collect(Collectors.partitioningBy(id -> ownedBy(session, id) != null));
+    owned.get(true).stream().sorted(Comparator.reverseOrder()).forEach(id -> queue.make(new QueueFact.Untried(id)));
+    return Future.succeededFuture(owned.get(false));
+  }
+
+  /** Null unless the session has this lease. */
+  Lent ownedBy(String session, long id) {
+    Lent lease = state.leases.get(id);
+    return lease != null && lease.session().equals(session) ? lease : null;
+  }
+
+  Future<Void> fail(long id, String error, boolean retry, long delayMs) {
+    QueuePuts.requireDelay(delayMs);
+    requireOwned(id);
+    noteError(state.leases.get(id).arrival(), error);
+    if (retry) {
+      return release(id, delayMs);
+    }
+    bury(id, DeadLetter.Reason.RELEASED);
+    return QueueObject.DONE;
+  }
+
+  /** A stack trace has its cause at one end or the other, depending on the language. So a long one loses its middle. */
+  void noteError(long arrival, String error) {
+    int half = SharedQueue.LONGEST_ERROR / 2;
+    queue.make(new QueueFact.Erred(arrival, error.codePointCount(0, error.length()) <= SharedQueue.LONGEST_ERROR ? error
+        : error.substring(0, error.offsetByCodePoints(0, half - 1)) + "…"
+            + error.substring(error.offsetByCodePoints(error.length(), -half))));
+  }
+
+  private void bury(long id, DeadLetter.Reason reason) {
+    Lent lease = state.leases.get(id);
+    queue.deadLetters.bury(lease.arrival(), lease.session(), new QueueFact.Died(id, reason));
   }
 
   Future<Void> release(long id, long delayMs) {
@@ -73,7 +113,7 @@ final class QueueLeases {
     }
     if (!lease.session().equals(session)) {
       throw new NotOwner("delivery " + id + " belongs to another session; only the session that leased the "
-          + "item can acknowledge, release or extend it");
+          + "item can acknowledge, release, fail or extend it");
     }
   }
 
@@ -86,10 +126,7 @@ final class QueueLeases {
   void giveBack(List<Long> ids, DeadLetter.Reason reason) {
     Map<Boolean, List<Long>> spent = ids.stream().sorted()
         .collect(Collectors.partitioningBy(id -> isSpent(state.leases.get(id))));
-    spent.get(true).forEach(id -> {
-      queue.deadLetters.noteDeath(state.leases.get(id).session());
-      queue.make(new QueueFact.Died(id, reason));
-    });
+    spent.get(true).forEach(id -> bury(id, reason));
     List<Long> others = spent.get(false);
     for (int i = others.size() - 1; i >= 0; i--) {
       queue.make(new QueueFact.Returned(others.get(i)));

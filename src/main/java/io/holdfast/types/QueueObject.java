@@ -2,13 +2,16 @@ package io.holdfast.types;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Use;
 import io.holdfast.overview.Who;
+import io.holdfast.types.SharedQueue.IfTaken;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -26,21 +29,22 @@ import java.util.stream.Stream;
 class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value> {
   private static final int MOST_DEAD_LETTERS = 1_000_000;
 
-  final int maxsize;
-  final int maxDeliveries;
+  int maxsize;
+  int maxDeliveries;
   final QueuePuts puts;
-  final QueueTakes takes;
   final QueueLeases leases;
   final QueueDeadLetters deadLetters;
+  final QueueJobs jobs;
+  final QueueRefusals refusals;
+  final QueueTakes takes;
   private final QueueReturns returns;
-  private final Kind kind;
-  private final Lifetimes<Long> leaseEnds; // by the id of the delivery
+  private Kind kind;
   private final QueueState state;
   private final ItemTraces traces = new ItemTraces();
   private final WaitLine joiners;
 
-  QueueObject(@Default("0") int maxsize, @Default("\"fifo\"") Kind kind, @Default("0") int maxDeliveries,
-      @Default("1000") int maxDeadLetters) {
+  QueueObject(@Changeable @Default("0") int maxsize, @Changeable @Default("\"fifo\"") Kind kind,
+      @Changeable @Default("0") int maxDeliveries, @Changeable @Default("1000") int maxDeadLetters) {
     if (maxDeliveries < 0) {
       throw new BadArguments("'max_deliveries' is 1 or more, or 0 for no limit, not " + maxDeliveries);
     }
@@ -51,14 +55,18 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     this.kind = kind;
     this.maxDeliveries = maxDeliveries;
     tellsUse();
-    leaseEnds = lifetimes(this::leasesAreOver);
-    Lifetimes<Long> delayEnds = lifetimes(arrivals -> arrivals.forEach(one -> commit(new QueueFact.Due(one))));
-    Lifetimes<String> keyEnds = lifetimes(keys -> keys.forEach(one -> commit(new QueueFact.KeyFreed(one))));
+    Lifetimes<Long> leaseEnds = lifetimes(this::leasesAreOver);
+    Lifetimes<Long> delayEnds = keptLifetimes("delays", Long.class,
+        arrivals -> arrivals.forEach(one -> commit(new QueueFact.Due(one))));
+    Lifetimes<String> keyEnds = keptLifetimes("keys", String.class,
+        keys -> keys.forEach(one -> commit(new QueueFact.KeyFreed(one))));
     state = new QueueState(undos, leaseEnds, delayEnds, keyEnds, kind, maxDeadLetters);
     puts = new QueuePuts(this, state);
     takes = new QueueTakes(this, state);
     leases = new QueueLeases(this, state);
     deadLetters = new QueueDeadLetters(this, state);
+    jobs = new QueueJobs(this, state);
+    refusals = new QueueRefusals(this, state);
     returns = new QueueReturns(this, state);
     joiners = openWhile(() -> state.unfinished() == 0);
   }
@@ -71,6 +79,14 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   final void make(QueueFact fact) {
     commit(fact);
+  }
+
+  final boolean canMake(QueueFact fact) {
+    return canCommit(fact);
+  }
+
+  final void dropped(long count, String what, String why) {
+    reportDropped(count, what, why);
   }
 
   final WaitLine line(BooleanSupplier open) {
@@ -86,9 +102,9 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     return requireHolder().session();
   }
 
-  /** The latest item belongs to the trace of the running call. */
-  final void traceArrival() {
-    traces.arrived(state.arrivals(), traceHeaders());
+  /** The item belongs to the trace of the running call. */
+  final void traceArrival(long arrival) {
+    traces.arrived(arrival, traceHeaders());
   }
 
   // ---------------------------------------------------------------- put
@@ -117,6 +133,12 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   public Future<List<String>> putManyUnique(List<Value> items, List<String> keys, Wait wait, long delayMs,
       long keepKeyMs) {
     return puts.putManyUnique(items, keys, wait, delayMs, keepKeyMs);
+  }
+
+  @Override
+  public Future<Optional<Long>> putJob(Value item, Optional<String> key, Optional<String> group, long delayMs,
+      IfTaken ifTaken, long keepKeyMs, Wait wait) {
+    return puts.putJob(new QueuePuts.Job(item, key, group, delayMs, ifTaken, keepKeyMs), wait);
   }
 
   // ---------------------------------------------------------------- take
@@ -169,6 +191,16 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   }
 
   @Override
+  public Future<List<Long>> releaseUntried(List<Long> ids) {
+    return leases.releaseUntried(ids);
+  }
+
+  @Override
+  public Future<Void> fail(long id, String error, boolean retry, long delayMs) {
+    return leases.fail(id, error, retry, delayMs);
+  }
+
+  @Override
   public Future<Void> extend(long id, long leaseMs) {
     return leases.extend(id, leaseMs);
   }
@@ -182,6 +214,29 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   @Override
   protected void sessionEnded(String session) {
     leases.sessionEnded(session);
+    refusals.sessionEnded(session);
+  }
+
+  // ---------------------------------------------------------------- one job
+
+  @Override
+  public Future<Optional<QueuedJob<Value>>> job(Value keyOrId) {
+    return jobs.job(keyOrId);
+  }
+
+  @Override
+  public Future<Boolean> cancelJob(Value keyOrId) {
+    return jobs.cancel(keyOrId);
+  }
+
+  @Override
+  public Future<Boolean> runNow(Value keyOrId) {
+    return jobs.runNow(keyOrId);
+  }
+
+  @Override
+  public Future<List<QueuedJob<Value>>> delayedJobs(long after, int most) {
+    return jobs.delayedJobs(after, most);
   }
 
   // ---------------------------------------------------------------- dead letters
@@ -203,7 +258,12 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   public Future<Boolean> setAside() {
-    return takes.setAside();
+    return refusals.setAside();
+  }
+
+  @Override
+  public Future<Boolean> setAsideOne(String error, Optional<Long> id, int position) {
+    return refusals.setAsideOne(error, id, position);
   }
 
   @Override
@@ -235,7 +295,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   public Future<Integer> size() {
-    return Future.succeededFuture(state.items.size());
+    return Future.succeededFuture(state.waiting());
   }
 
   @Override
@@ -250,7 +310,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   public Future<Boolean> empty() {
-    return Future.succeededFuture(!takes.hasItem());
+    return Future.succeededFuture(state.waiting() == 0);
   }
 
   @Override
@@ -260,11 +320,29 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   public Future<Integer> clear() {
-    int dropped = state.items.size() + state.delays.size();
+    int dropped = state.waiting() + state.delays.size();
     if (dropped > 0) {
       commit(new QueueFact.Cleared());
     }
     return Future.succeededFuture(dropped);
+  }
+
+  @Override
+  public Future<Boolean> pause() {
+    return pause(true);
+  }
+
+  @Override
+  public Future<Boolean> resume() {
+    return pause(false);
+  }
+
+  private Future<Boolean> pause(boolean paused) {
+    boolean changes = state.isPaused() != paused;
+    if (changes) {
+      commit(new QueueFact.Paused(paused));
+    }
+    return Future.succeededFuture(changes);
   }
 
   @Override
@@ -289,17 +367,45 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     return DONE;
   }
 
+  // ---------------------------------------------------------------- options
+
+  @Override
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+    QueueObject next = (QueueObject) changed;
+    int most = next.state.mostDeadLetters;
+    if (most < state.mostDeadLetters && most < state.deadLetters.size()) {
+      throw new BadArguments("the queue has " + state.deadLetters.size() + " dead letters, more than max_dead_letters="
+          + most + "; requeue, take or clear them first");
+    }
+    if (next.kind == Kind.PRIORITY && kind != Kind.PRIORITY) {
+      next.state.items.requirePlaces(Stream.concat(state.items.inOrder(), state.outOfOrder()).map(QueueFact.Held::item)
+          .toList());
+    }
+  }
+
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    QueueObject next = (QueueObject) changed;
+    maxsize = next.maxsize;
+    maxDeliveries = next.maxDeliveries;
+    state.mostDeadLetters = next.state.mostDeadLetters;
+    if (next.kind != kind) {
+      state.reorder(kind, next.kind);
+      kind = next.kind;
+    }
+  }
+
   // ---------------------------------------------------------------- who
 
   @Override
   protected boolean isInUse() {
-    return state.held() > 0 || !state.deadLetters.isEmpty();
+    return state.held() > 0 || state.deadLetters.size() > 0;
   }
 
   @Override
   protected Stream<Holding> holdings() {
     return state.leases.values().stream().map(lent -> new Holding(new Holder(lent.session(), ""), Who.ITEM, 1,
-        leaseEnds.firstMs(lent.id()), leaseEnds.leftMs(lent.id()), 0));
+        state.leaseEnds.firstMs(lent.id()), state.leaseEnds.leftMs(lent.id()), 0));
   }
 
   @Override
@@ -311,6 +417,11 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   void change(QueueFact fact) {
+    if (undos.isOn() && (fact instanceof QueueFact.Taken || fact instanceof QueueFact.Leased)) {
+      String session = takes.taker();
+      long arrival = state.items.head().arrival();
+      undos.add(() -> refusals.refused(session, arrival)); // a caller in this JVM refuses an item by undoing its call
+    }
     state.apply(fact);
   }
 
@@ -331,12 +442,12 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   protected long itemCount() {
-    return state.items.size() + state.leases.size() + state.delays.size() + state.deadLetters.size();
+    return state.held() + state.deadLetters.size();
   }
 
   @Override
   protected void describe(BiConsumer<String, Value> details) {
-    details.accept("size", Value.of(state.items.size()));
+    details.accept("size", Value.of(state.waiting()));
     details.accept("leased", Value.of(state.leases.size()));
     details.accept("delayed", Value.of(state.delays.size()));
     details.accept("unfinished", Value.of(state.unfinished()));
@@ -344,6 +455,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     details.accept("dead_letters_dropped", Value.of(state.dropped()));
     details.accept("maxsize", Value.of(maxsize));
     details.accept("kind", Value.of(kind.name().toLowerCase(Locale.ROOT)));
+    details.accept("paused", Value.of(state.isPaused()));
     details.accept("shut_down", Value.of(state.isShutDown()));
   }
 }

@@ -8,6 +8,11 @@ import java.util.stream.Stream;
 /** The items of a queue in the order in which they are taken. By default, items of any values have a place in it. */
 interface QueueOrder {
 
+  static QueueOrder of(SharedQueue.Kind kind, UndoLog undos) {
+    return kind == SharedQueue.Kind.PRIORITY ? new PriorityOrder(undos)
+        : new ArrivalOrder(kind == SharedQueue.Kind.FIFO, undos);
+  }
+
   /**
    * Refuses items that cannot be placed among those held, lent ones included, and among each other. To be asked before
    * they are added.
@@ -25,7 +30,7 @@ interface QueueOrder {
   /** Removes the next item. There must be one. */
   Held take();
 
-  /** An item was leased or delayed: it may come back. */
+  /** An item was leased, delayed or blocked: it may come back. */
   default void lent(Held item) {
   }
 
@@ -35,6 +40,15 @@ interface QueueOrder {
   /** A leased item will not come back, or only as a new one. */
   default void forget(Held item) {
   }
+
+  /** The item of this arrival; null if there is none. */
+  Held find(long arrival);
+
+  /** Removes an item, wherever it stands. It must be there. */
+  Held remove(long arrival);
+
+  /** Gives an item another value; it keeps its place, unless that depends on the value. It must be there. */
+  void replace(long arrival, Value item);
 
   int size();
 

@@ -6,6 +6,8 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Wait;
 import io.holdfast.object.WaitLine;
+import io.holdfast.types.QueueFact.Held;
+import io.holdfast.types.SharedQueue.IfTaken;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Adds items to a queue, as far as it has room for them. */
 final class QueuePuts {
@@ -38,8 +41,12 @@ final class QueuePuts {
   Future<Void> putMany(List<Value> items, Wait wait, long delayMs) {
     requireDelay(delayMs);
     requirePossible(items);
-    return putters.enter(wait, () -> state.isShutDown() || hasRoom(items.size()), this::noRoom,
-        () -> add(items, delayMs));
+    return putters.enter(wait, () -> isDecided(items.size()), this::noRoom, () -> add(items, delayMs));
+  }
+
+  /** Whether a caller need not wait any longer. Its items may never fit, because maxsize was lowered meanwhile. */
+  private boolean isDecided(int items) {
+    return state.isShutDown() || hasRoom(items) || items > queue.maxsize;
   }
 
   private void requirePossible(List<Value> items) {
@@ -63,7 +70,7 @@ final class QueuePuts {
     if (!state.isShutDown() && keys.stream().allMatch(state.keys::isTaken)) {
       return Future.succeededFuture(keys);
     }
-    return putters.enter(wait, () -> state.isShutDown() || hasRoom(freeKeys(keys)), this::noRoom, () -> {
+    return putters.enter(wait, () -> isDecided(freeKeys(keys)), this::noRoom, () -> {
       Map<String, Value> added = new LinkedHashMap<>();
       List<String> refused = new ArrayList<>();
       for (int i = 0; i < keys.size(); i++) {
@@ -80,6 +87,80 @@ final class QueuePuts {
     });
   }
 
+  /** What {@code put_job} was asked for. */
+  record Job(Value item, Optional<String> key, Optional<String> group, long delayMs, IfTaken ifTaken, long keepKeyMs) {
+  }
+
+  /** What to do with a job. */
+  private enum Step { REFUSE, ADD, REPLACE }
+
+  Future<Optional<Long>> putJob(Job job, Wait wait) {
+    requireDelay(job.delayMs);
+    requireKeep(job.keepKeyMs);
+    job.key.ifPresent(key -> requireShort("key", key));
+    job.group.ifPresent(group -> requireShort("group", group));
+    if (job.key.isEmpty() && (job.ifTaken != IfTaken.REFUSE || job.keepKeyMs > 0)) {
+      throw new BadArguments("'if_taken' and 'keep_key_ms' say what happens to a key; give the job one");
+    }
+    return stepFor(job) != Step.ADD ? Future.succeededFuture(add(job)) // it needs no room, so it waits for nobody
+        : putters.enter(wait, () -> isDecided(1) || stepFor(job) != Step.ADD, this::noRoom, () -> add(job));
+  }
+
+  private Step stepFor(Job job) {
+    String key = job.key.filter(state.keys::isTaken).orElse(null);
+    if (key == null) {
+      return Step.ADD;
+    }
+    long holder = state.keys.holderOf(key);
+    if (job.ifTaken == IfTaken.REFUSE || holder == QueueState.NOBODY) {
+      return Step.REFUSE;
+    } else if (state.keys.followerOf(key) == QueueState.NOBODY && !state.isPending(holder)) {
+      return Step.ADD; // behind the leased one
+    }
+    return job.ifTaken == IfTaken.REPLACE ? Step.REPLACE : Step.REFUSE;
+  }
+
+  private Optional<Long> add(Job job) {
+    requireOpen();
+    Step step = stepFor(job);
+    if (step == Step.REFUSE) {
+      return Optional.empty();
+    }
+    state.items.requirePlaces(List.of(job.item));
+    String key = job.key.orElse(null);
+    if (step == Step.REPLACE) {
+      if (replacesInPlace(job, key)) {
+        return Optional.of(state.keys.holderOf(key));
+      }
+      queue.jobs.cancelAllWith(key);
+    }
+    long arrival = state.arrivals() + 1;
+    boolean follows = key != null && state.keys.isTaken(key);
+    job.group.ifPresent(group -> queue.make(new QueueFact.Grouped(arrival, group)));
+    if (follows) {
+      queue.make(new QueueFact.Follows(arrival, key, job.keepKeyMs));
+    }
+    add(List.of(job.item), job.delayMs);
+    if (key != null && !follows) {
+      queue.make(new QueueFact.Named(arrival, key, job.keepKeyMs));
+    }
+    return Optional.of(arrival);
+  }
+
+  /** If it went to the end each time, a job that is replaced often would never get through a long queue. */
+  private boolean replacesInPlace(Job job, String key) {
+    Held old = state.findWaiting(state.keys.holderOf(key));
+    boolean fits = old != null && old.deliveries() == 0 && job.delayMs == 0
+        && state.keys.followerOf(key) == QueueState.NOBODY
+        && job.group.equals(Optional.ofNullable(state.groups.of(old.arrival())));
+    if (fits) {
+      queue.make(new QueueFact.Replaced(old.arrival(), job.item));
+      queue.make(new QueueFact.Named(old.arrival(), key, job.keepKeyMs));
+      queue.traceArrival(old.arrival());
+    }
+    return fits;
+  }
+
   private int freeKeys(List<String> keys) {
     return (int) keys.stream().filter(key -> !state.keys.isTaken(key)).distinct().count();
   }
@@ -88,12 +169,18 @@ final class QueuePuts {
     if (keys.size() != items.size()) {
       throw new BadArguments("'keys' has " + keys.size() + " keys for " + items.size() + " items; give each item one");
     }
-    for (String key : keys) {
-      if (key.length() > SharedQueue.LONGEST_KEY) {
-        throw new TooLarge("a key has at most " + SharedQueue.LONGEST_KEY + " characters, not " + key.length()
-            + "; use a shorter one, such as a hash");
-      }
+    keys.forEach(key -> requireShort("key", key));
+    requireKeep(keepKeyMs);
+  }
+
+  static void requireShort(String what, String name) {
+    if (name.length() > SharedQueue.LONGEST_KEY) {
+      throw new TooLarge("a " + what + " has at most " + SharedQueue.LONGEST_KEY + " characters, not " + name.length()
+          + "; use a shorter one, such as a hash");
     }
+  }
+
+  private static void requireKeep(long keepKeyMs) {
     if (keepKeyMs < 0 || keepKeyMs > SharedQueue.LONGEST_DELAY_MS) {
       throw new BadArguments("'keep_key_ms' is 0 to " + SharedQueue.LONGEST_DELAY_MS + " milliseconds, not "
           + keepKeyMs);
@@ -102,10 +189,11 @@ final class QueuePuts {
 
   private Void add(List<Value> items, long delayMs) {
     requireOpen();
+    requirePossible(items);
     state.items.requirePlaces(items);
     for (Value item : items) {
       queue.make(delayMs == 0 ? new QueueFact.Added(item) : new QueueFact.Delayed(item, delayMs));
-      queue.traceArrival();
+      queue.traceArrival(state.arrivals());
     }
     return null;
   }

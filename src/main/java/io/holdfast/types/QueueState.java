@@ -1,70 +1,93 @@
 package io.holdfast.types;
 
+import io.holdfast.types.DeadLetterList.Letter;
 import io.holdfast.types.QueueFact.Acknowledged;
 import io.holdfast.types.QueueFact.Added;
+import io.holdfast.types.QueueFact.Blocked;
 import io.holdfast.types.QueueFact.Buried;
 import io.holdfast.types.QueueFact.BuriedNamed;
+import io.holdfast.types.QueueFact.Cancelled;
 import io.holdfast.types.QueueFact.Cleared;
 import io.holdfast.types.QueueFact.Counted;
+import io.holdfast.types.QueueFact.DeadJob;
+import io.holdfast.types.QueueFact.DeadJobPutBack;
 import io.holdfast.types.QueueFact.DeadLetterTaken;
 import io.holdfast.types.QueueFact.DeadLettersCleared;
 import io.holdfast.types.QueueFact.Delayed;
 import io.holdfast.types.QueueFact.Died;
 import io.holdfast.types.QueueFact.Due;
+import io.holdfast.types.QueueFact.Erred;
 import io.holdfast.types.QueueFact.Extended;
+import io.holdfast.types.QueueFact.Follows;
+import io.holdfast.types.QueueFact.Grouped;
 import io.holdfast.types.QueueFact.Held;
 import io.holdfast.types.QueueFact.HeldBack;
+import io.holdfast.types.QueueFact.Hurried;
+import io.holdfast.types.QueueFact.JobPutBack;
 import io.holdfast.types.QueueFact.KeyFreed;
 import io.holdfast.types.QueueFact.KeyKept;
 import io.holdfast.types.QueueFact.Leased;
 import io.holdfast.types.QueueFact.Lent;
 import io.holdfast.types.QueueFact.Named;
 import io.holdfast.types.QueueFact.NamedDead;
+import io.holdfast.types.QueueFact.Paused;
 import io.holdfast.types.QueueFact.Postponed;
 import io.holdfast.types.QueueFact.PutBack;
 import io.holdfast.types.QueueFact.PutBackNamed;
+import io.holdfast.types.QueueFact.Replaced;
 import io.holdfast.types.QueueFact.Requeued;
 import io.holdfast.types.QueueFact.Returned;
+import io.holdfast.types.QueueFact.Revived;
+import io.holdfast.types.QueueFact.SetAside;
 import io.holdfast.types.QueueFact.ShutDown;
 import io.holdfast.types.QueueFact.Taken;
 import io.holdfast.types.QueueFact.TaskDone;
+import io.holdfast.types.QueueFact.Untried;
 import io.holdfast.value.Value;
+import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The state of a queue. Only facts change it. An item is in one of four places: in {@link #items}, where it can be
- * taken; leased by a session; delayed; or among the dead letters.
+ * The state of a queue. Only facts change it. An item is in one of five places: in {@link #items}, where it can be
+ * taken; blocked by another of its group or with its key; leased by a session; delayed; or among the dead letters. In
+ * the first two it <em>waits</em>.
  */
 final class QueueState {
-  private final UndoLog undos;
-  private final Lifetimes<Long> leaseEnds;
-  private final Lifetimes<Long> delayEnds;
-  private final int mostDeadLetters;
+  /** No item has this arrival. */
+  static final long NOBODY = 0;
 
-  final QueueOrder items;
+  final Lifetimes<Long> leaseEnds; // by the id of the delivery
+  final Lifetimes<Long> delayEnds; // by arrival
   final QueueKeys keys;
+  final QueueGroups groups;
+  final DeadLetterList deadLetters;
   final NavigableMap<Long, Lent> leases = new TreeMap<>(); // by id: in order of delivery
   final NavigableMap<Long, HeldBack> delays = new TreeMap<>(); // by arrival
-  final NavigableMap<Long, DeadLetter<Value>> deadLetters = new TreeMap<>(); // by number: the oldest first
+  final NavigableMap<Long, Held> blocked = new TreeMap<>(); // by arrival
+  QueueOrder items;
+  int mostDeadLetters;
+
+  private final UndoLog undos;
+  private final NavigableMap<Long, Erred> errors = new TreeMap<>(); // the last of each item, by arrival
   private Counted counted = new Counted(0, 0, 0, 0, 0); // finished is never more than arrivals
   private ShutDown shutDown; // null while the queue takes items
+  private boolean isPaused;
 
-  /**
-   * @param leaseEnds of leases, by id
-   * @param delayEnds of delays, by arrival
-   * @param keyEnds of the keys of items that are done
-   */
+  /** @param keyEnds of the keys of items that are done */
   QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, Lifetimes<Long> delayEnds, Lifetimes<String> keyEnds,
       SharedQueue.Kind kind, int mostDeadLetters) {
     this.undos = undos;
     this.leaseEnds = leaseEnds;
     this.delayEnds = delayEnds;
     this.mostDeadLetters = mostDeadLetters;
-    items = kind == SharedQueue.Kind.PRIORITY ? new PriorityOrder(undos)
-        : new ArrivalOrder(kind == SharedQueue.Kind.FIFO, undos);
+    items = QueueOrder.of(kind, undos);
     keys = new QueueKeys(undos, keyEnds);
+    groups = new QueueGroups(undos);
+    deadLetters = new DeadLetterList(undos);
   }
 
   /** The number of items that have come so far. */
@@ -74,7 +97,33 @@ final class QueueState {
 
   /** The number of items, leased and delayed ones included. */
   int held() {
-    return items.size() + leases.size() + delays.size();
+    return waiting() + leases.size() + delays.size();
+  }
+
+  /** The number of items that wait. */
+  int waiting() {
+    return items.size() + blocked.size();
+  }
+
+  /** Null unless this item waits. */
+  Held findWaiting(long arrival) {
+    Held item = blocked.get(arrival);
+    return item != null || arrival == NOBODY ? item : items.find(arrival);
+  }
+
+  /** Whether this item waits or is delayed. */
+  boolean isPending(long arrival) {
+    return delays.containsKey(arrival) || findWaiting(arrival) != null;
+  }
+
+  /** The items that are leased, delayed or blocked. */
+  Stream<Held> outOfOrder() {
+    return Stream.of(leases.values().stream().map(Lent::held), delays.values().stream().map(HeldBack::held),
+        blocked.values().stream()).flatMap(part -> part);
+  }
+
+  Optional<String> errorOf(long arrival) {
+    return errors.isEmpty() ? Optional.empty() : Optional.ofNullable(errors.get(arrival)).map(Erred::error);
   }
 
   /** The number of deliveries so far. */
@@ -92,6 +141,15 @@ final class QueueState {
     return counted.dropped();
   }
 
+  /** The number of the latest dead letter. */
+  long deaths() {
+    return counted.deaths();
+  }
+
+  boolean isPaused() {
+    return isPaused;
+  }
+
   boolean isShutDown() {
     return shutDown != null;
   }
@@ -103,24 +161,51 @@ final class QueueState {
 
   // ---------------------------------------------------------------- change
 
+  /** The items are taken in another order from now on. It is never undone. */
+  void reorder(SharedQueue.Kind from, SharedQueue.Kind to) {
+    Stream<Held> all = from == SharedQueue.Kind.PRIORITY
+        ? items.inOrder().sorted(Comparator.comparingLong(Held::arrival)) : items.inOrder();
+    items = QueueOrder.of(to, undos);
+    all.forEach(items::add);
+    outOfOrder().forEach(items::lent);
+  }
+
   void apply(QueueFact fact) {
+    if (!appliesToItem(fact) && !appliesToLease(fact) && !appliesToJob(fact) && !appliesToDeadLetter(fact)) {
+      applyToQueue(fact);
+    }
+  }
+
+  private boolean appliesToItem(QueueFact fact) {
     if (fact instanceof Added added) {
-      items.add(arrived(added.item()));
+      admit(arrived(added.item()));
+    } else if (fact instanceof Taken) {
+      leave(items.take().arrival(), true);
     } else if (fact instanceof Delayed delayed) {
       delay(arrived(delayed.item()), delayed.delayMs());
     } else if (fact instanceof Due due) {
-      delayEnds.remove(due.arrival());
-      Held item = undos.remove(delays, due.arrival()).held();
-      items.forget(item);
-      items.add(item);
-    } else if (fact instanceof Taken) {
-      keys.done(items.take().arrival());
+      admit(remove(due.arrival()));
     } else if (fact instanceof PutBack back) {
       items.putBack(new Held(back.arrival(), back.item(), back.deliveries()));
     } else if (fact instanceof PutBackNamed back) {
       items.putBack(new Held(back.arrival(), back.item(), back.deliveries()));
       keys.take(back.name());
-    } else if (fact instanceof Leased leased) {
+    } else if (fact instanceof JobPutBack back) {
+      putBack(back);
+    } else if (fact instanceof Held held) {
+      admit(held);
+    } else if (fact instanceof Blocked held) {
+      admit(new Held(held.arrival(), held.item(), held.deliveries()));
+    } else if (fact instanceof HeldBack held) {
+      delay(held.held(), held.delayMs());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private boolean appliesToLease(QueueFact fact) {
+    if (fact instanceof Leased leased) {
       count(counted.arrivals(), leased.id(), counted.finished());
       Held item = items.take();
       lend(new Lent(leased.id(), leased.session(), leased.leaseMs(), item.arrival(), item.item(),
@@ -128,31 +213,97 @@ final class QueueState {
     } else if (fact instanceof Acknowledged acknowledged) {
       Held item = returned(acknowledged.id());
       items.forget(item);
-      keys.done(item.arrival());
+      leave(item.arrival(), true);
       finish(1);
     } else if (fact instanceof Returned returned) {
       giveBack(returned(returned.id()));
+    } else if (fact instanceof Untried untried) {
+      Held item = returned(untried.id());
+      giveBack(new Held(item.arrival(), item.item(), item.deliveries() - 1));
     } else if (fact instanceof Postponed postponed) {
       delay(returned(postponed.id()), postponed.delayMs());
-    } else if (fact instanceof Died died) {
-      die(returned(died.id()), died.reason());
     } else if (fact instanceof Extended extended) {
       Lent lease = leases.get(extended.id());
       lend(new Lent(lease.id(), lease.session(), extended.leaseMs(), lease.arrival(), lease.item(),
           lease.deliveries()));
+    } else if (fact instanceof Lent lent) {
+      lend(lent);
+      groups.takeTurn(lent.arrival());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private boolean appliesToJob(QueueFact fact) {
+    if (fact instanceof Named name) {
+      keys.take(name);
+    } else if (fact instanceof Follows next) {
+      keys.follow(next);
+    } else if (fact instanceof KeyFreed freed) {
+      keys.free(freed.key());
+    } else if (fact instanceof KeyKept kept) {
+      keys.keep(kept);
+    } else if (fact instanceof Grouped member) {
+      groups.join(member);
+    } else if (fact instanceof Erred erred) {
+      undos.put(errors, erred.arrival(), erred);
+    } else if (fact instanceof Cancelled cancelled) {
+      leave(remove(cancelled.arrival()).arrival(), false);
+      finish(1);
+    } else if (fact instanceof Replaced replaced) {
+      replace(replaced.arrival(), replaced.item());
+    } else if (fact instanceof Hurried hurried) {
+      hurry(hurried.arrival());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private boolean appliesToDeadLetter(QueueFact fact) {
+    if (fact instanceof Died died) {
+      Held item = returned(died.id());
+      items.forget(item);
+      die(item, died.reason());
+    } else if (fact instanceof SetAside aside) {
+      Held item = remove(aside.arrival());
+      die(new Held(item.arrival(), item.item(), item.deliveries() + 1), DeadLetter.Reason.RELEASED);
     } else if (fact instanceof Requeued requeued) {
-      items.add(arrived(undos.remove(deadLetters, requeued.number()).item()));
-      keys.revive(requeued.number(), counted.arrivals());
+      requeue(requeued.number());
+    } else if (fact instanceof Revived revived) {
+      requeue(revived.number());
+      hurry(counted.arrivals());
     } else if (fact instanceof DeadLetterTaken taken) {
-      undos.remove(deadLetters, taken.number());
-      keys.forget(taken.number());
+      deadLetters.remove(taken.number());
     } else if (fact instanceof DeadLettersCleared) {
-      undos.clear(deadLetters);
-      keys.forgetDeadLetters();
-    } else if (fact instanceof Cleared) {
+      deadLetters.clear();
+    } else if (fact instanceof Buried buried) {
+      deadLetters.add(buried);
+    } else if (fact instanceof BuriedNamed buried) {
+      deadLetters.add(new Buried(buried.number(), buried.item(), buried.deliveries(), buried.reason()));
+      deadLetters.add(new NamedDead(buried.number(), buried.key(), buried.keepMs()));
+    } else if (fact instanceof NamedDead name) {
+      deadLetters.add(name);
+    } else if (fact instanceof DeadJob job) {
+      deadLetters.add(job);
+    } else if (fact instanceof DeadJobPutBack back) {
+      deadLetters.add(new Letter(back.buried(), back.name(), Optional.of(back.job())));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void applyToQueue(QueueFact fact) {
+    if (fact instanceof Cleared) {
       dropAll();
     } else if (fact instanceof TaskDone) {
       finish(1);
+    } else if (fact instanceof Paused now) {
+      boolean before = isPaused;
+      undos.add(() -> isPaused = before);
+      isPaused = now.paused();
     } else if (fact instanceof ShutDown how) {
       ShutDown before = shutDown;
       undos.add(() -> shutDown = before);
@@ -162,31 +313,90 @@ final class QueueState {
       }
     } else if (fact instanceof Counted whole) {
       count(whole);
-    } else if (fact instanceof Held held) {
-      items.add(held);
-    } else if (fact instanceof HeldBack held) {
-      delay(held.held(), held.delayMs());
-    } else if (fact instanceof Lent lent) {
-      lend(lent);
-    } else if (fact instanceof Buried buried) {
-      bury(new DeadLetter<>(buried.number(), buried.item(), buried.deliveries(), buried.reason()));
-    } else if (fact instanceof BuriedNamed buried) {
-      bury(new DeadLetter<>(buried.number(), buried.item(), buried.deliveries(), buried.reason()));
-      keys.bury(buried.number(), new Named(0, buried.key(), buried.keepMs()));
-    } else if (fact instanceof Named name) {
-      keys.take(name);
-    } else if (fact instanceof KeyFreed freed) {
-      keys.free(freed.key());
-    } else if (fact instanceof KeyKept kept) {
-      keys.keep(kept);
-    } else if (fact instanceof NamedDead dead) {
-      keys.bury(dead.number(), new Named(0, dead.key(), dead.keepMs()));
     }
   }
+
+  // ---------------------------------------------------------------- from place to place
 
   private Held arrived(Value item) {
     count(counted.arrivals() + 1, counted.deliveries(), counted.finished());
     return new Held(counted.arrivals(), item, 0);
+  }
+
+  /** The item waits from now on. */
+  private void admit(Held item) {
+    if (!keys.isFollower(item.arrival()) && groups.takeTurn(item.arrival())) {
+      items.add(item);
+    } else {
+      block(item);
+    }
+  }
+
+  private void block(Held item) {
+    undos.put(blocked, item.arrival(), item);
+    items.lent(item);
+  }
+
+  /** Takes an item that waits or is delayed from its place. */
+  private Held remove(long arrival) {
+    HeldBack delayed = undos.remove(delays, arrival);
+    Held item = delayed == null ? undos.remove(blocked, arrival) : delayed.held();
+    if (item == null) {
+      return items.remove(arrival);
+    }
+    delayEnds.remove(arrival);
+    items.forget(item);
+    return item;
+  }
+
+  /** The item is gone, so it blocks no others any more. @param isDone whether it was taken for good or acknowledged */
+  private void leave(long arrival, boolean isDone) {
+    unblock(keys.leave(arrival, isDone));
+    unblock(groups.leave(arrival));
+    if (!errors.isEmpty()) {
+      undos.remove(errors, arrival);
+    }
+  }
+
+  private void unblock(long arrival) {
+    if (arrival != NOBODY && blocked.containsKey(arrival)) {
+      admit(remove(arrival));
+    }
+  }
+
+  private void replace(long arrival, Value item) {
+    if (blocked.containsKey(arrival)) {
+      block(remove(arrival).with(item));
+    } else {
+      items.replace(arrival, item);
+    }
+  }
+
+  private void hurry(long arrival) {
+    if (delays.containsKey(arrival)) {
+      admit(remove(arrival));
+    }
+    if (!blocked.containsKey(arrival)) {
+      items.putBack(items.remove(arrival));
+    }
+  }
+
+  /** The item has the turn of its group again, unless the next one was leased meanwhile. */
+  private void putBack(JobPutBack back) {
+    long arrival = back.held().arrival();
+    back.name().ifPresent(keys::take);
+    back.group().ifPresent(group -> groups.join(new Grouped(arrival, group)));
+    back.error().ifPresent(error -> undos.put(errors, arrival, new Erred(arrival, error)));
+    long front = groups.frontOf(arrival);
+    if (front != NOBODY && items.find(front) != null) {
+      block(items.remove(front));
+      groups.stepBack(front);
+    }
+    if (groups.takeTurn(arrival)) {
+      items.putBack(back.held());
+    } else {
+      block(back.held());
+    }
   }
 
   private void lend(Lent lease) {
@@ -205,12 +415,15 @@ final class QueueState {
     undos.put(delays, item.arrival(), new HeldBack(item.arrival(), item.item(), item.deliveries(), delayMs));
     delayEnds.set(item.arrival(), delayMs);
     items.lent(item);
+    if (item.deliveries() > 0) { // it is tried again, and the others of its group wait for that
+      groups.takeTurn(item.arrival());
+    }
   }
 
   private void giveBack(Held item) {
     if (dropsReturned()) {
       items.forget(item);
-      keys.drop(item.arrival());
+      leave(item.arrival(), false);
       finish(1);
     } else {
       items.putBack(item);
@@ -218,30 +431,46 @@ final class QueueState {
   }
 
   private void die(Held item, DeadLetter.Reason reason) {
-    items.forget(item);
     finish(1);
     long number = counted.deaths() + 1;
-    bury(new DeadLetter<>(number, item.item(), item.deliveries(), reason));
-    keys.die(item.arrival(), number);
+    deadLetters.add(new Buried(number, item.item(), item.deliveries(), reason));
+    Named name = keys.ofItem(item.arrival());
+    if (name != null) {
+      deadLetters.add(new NamedDead(number, name.key(), name.keepMs()));
+    }
+    leave(item.arrival(), false);
     int over = deadLetters.size() > mostDeadLetters ? 1 : 0;
     if (over == 1) {
-      keys.forget(deadLetters.firstKey());
-      undos.remove(deadLetters, deadLetters.firstKey());
+      deadLetters.remove(deadLetters.oldest().number());
     }
     count(new Counted(counted.arrivals(), counted.deliveries(), counted.finished(), number, counted.dropped() + over));
   }
 
-  private void bury(DeadLetter<Value> letter) {
-    undos.put(deadLetters, letter.id(), letter);
+  private void requeue(long number) {
+    Letter letter = deadLetters.remove(number);
+    Held item = arrived(letter.item());
+    letter.name().ifPresent(name -> keys.take(new Named(item.arrival(), name.key(), name.keepMs())));
+    letter.job().flatMap(DeadJob::group).ifPresent(group -> groups.join(new Grouped(item.arrival(), group)));
+    admit(item);
   }
 
   private void dropAll() {
-    finish(items.size() + delays.size());
+    finish(waiting() + delays.size());
     items.clear();
     delays.values().forEach(delay -> items.forget(delay.held()));
     undos.clear(delays);
     delayEnds.clear();
-    keys.dropAllBut(leases.values().stream().map(Lent::arrival));
+    blocked.values().forEach(items::forget);
+    undos.clear(blocked);
+    keys.dropAllBut(leased());
+    groups.dropAllBut(leased());
+    List<Erred> kept = leased().map(errors::get).filter(error -> error != null).toList();
+    undos.clear(errors);
+    kept.forEach(error -> undos.put(errors, error.arrival(), error));
+  }
+
+  private Stream<Long> leased() {
+    return leases.values().stream().map(Lent::arrival);
   }
 
   /** An item that was marked as done before it was taken counts as done once it is taken. */
@@ -261,13 +490,12 @@ final class QueueState {
 
   // ---------------------------------------------------------------- the whole
 
+  /** Groups come before their items, and blocked items after what blocks them. */
   Stream<QueueFact> snapshot() {
-    Stream<QueueFact> whole = Stream.of(counted);
-    Stream<QueueFact> end = Stream.ofNullable(shutDown);
-    Stream<QueueFact> buried = deadLetters.values().stream().map(letter -> new Buried(letter.id(), letter.item(),
-        letter.count(), letter.reason()));
-    return Stream.of(whole, end, leases.values().stream(), delays.values().stream(), items.inOrder(), buried,
-        keys.snapshot())
+    return Stream.<Stream<? extends QueueFact>>of(Stream.of(counted), Stream.ofNullable(shutDown),
+        Stream.ofNullable(isPaused ? new Paused(true) : null), groups.snapshot(), errors.values().stream(),
+        leases.values().stream(), delays.values().stream(), items.inOrder(), deadLetters.snapshot(), keys.snapshot(),
+        blocked.values().stream().map(item -> new Blocked(item.arrival(), item.item(), item.deliveries())))
         .flatMap(part -> part);
   }
 }

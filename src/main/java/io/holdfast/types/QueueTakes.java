@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Hands out the next items of a queue, for good or with a lease. */
 final class QueueTakes {
@@ -22,28 +23,31 @@ final class QueueTakes {
   QueueTakes(QueueObject queue, QueueState state) {
     this.queue = queue;
     this.state = state;
-    takers = queue.line(() -> state.isShutDown() || hasItem());
+    takers = queue.line(() -> hasItem() || state.isShutDown() && state.waiting() == 0);
   }
 
-  boolean hasItem() {
-    return state.items.size() > 0;
+  private boolean hasItem() {
+    return state.items.size() > 0 && !state.isPaused();
   }
 
   Future<Value> get(Wait wait) {
-    return take(wait, this::next);
+    return take(wait, () -> {
+      begin();
+      return next();
+    });
   }
 
   Future<List<Value>> getMany(int most, Wait wait) {
     Bulk room = new Bulk(most);
-    return take(wait, () -> next(room));
+    return take(wait, () -> many(room, this::next));
   }
 
   Future<List<Value>> drain(int most) {
-    return Future.succeededFuture(next(new Bulk(most)));
+    return Future.succeededFuture(many(new Bulk(most), this::next));
   }
 
   private <T> Future<T> take(Wait wait, Supplier<T> action) {
-    return takers.enter(wait, QueueTakes::nothing, () -> {
+    return takers.enter(wait, this::nothing, () -> {
       if (!hasItem()) { // the line is open without items only when the queue is shut down
         throw new Failed("ShutDown", "the queue is shut down and has no items left");
       }
@@ -51,73 +55,66 @@ final class QueueTakes {
     });
   }
 
+  /** The caller is about to get items. Returns true if it may get only one. */
+  private boolean begin() {
+    taker = queue.session();
+    return queue.refusals.takes(taker);
+  }
+
   private Value next() {
     Value item = state.items.head().item();
     queue.make(new QueueFact.Taken());
-    taker = queue.session();
     return item;
   }
 
-  private List<Value> next(Bulk room) {
-    List<Value> taken = new ArrayList<>();
-    while (hasItem() && room.admits(state.items.head().item())) {
-      taken.add(next());
+  private <T> List<T> many(Bulk room, Supplier<T> next) {
+    List<T> taken = new ArrayList<>();
+    boolean onlyOne = hasItem() && begin();
+    while (hasItem() && (taken.isEmpty() || !onlyOne) && room.admits(state.items.head().item())) {
+      taken.add(next.get());
     }
     return taken;
   }
 
-  private static Empty nothing() {
-    return new Empty("the queue has no items that can be taken now");
+  private Empty nothing() {
+    return new Empty(state.isPaused() ? "the queue is paused; resume it, or wait until somebody does"
+        : "the queue has no items that can be taken now");
   }
 
   Future<Delivery<Value>> lease(long leaseMs, Wait wait) {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
-    return take(wait, () -> deliver(session, leaseMs));
+    return take(wait, () -> {
+      begin();
+      return deliver(session, leaseMs);
+    });
   }
 
   Future<List<Delivery<Value>>> leaseMany(int most, long leaseMs, Wait wait) {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
     Bulk room = new Bulk(most);
-    return take(wait, () -> {
-      List<Delivery<Value>> delivered = new ArrayList<>();
-      while (hasItem() && room.admits(state.items.head().item())) {
-        delivered.add(deliver(session, leaseMs));
-      }
-      return delivered;
-    });
+    return take(wait, () -> many(room, () -> deliver(session, leaseMs)));
   }
 
   private Delivery<Value> deliver(String session, long leaseMs) {
     long id = state.deliveries() + 1;
     queue.make(new QueueFact.Leased(id, session, leaseMs));
-    taker = session;
     Lent lent = state.leases.get(id);
     return new Delivery<>(id, lent.item(), lent.deliveries(), leaseMs);
   }
 
-  Future<Boolean> setAside() {
-    String session = queue.requireSession();
-    boolean hasItem = hasItem();
-    if (hasItem) {
-      long id = deliver(session, SharedQueue.LONGEST_LEASE_MS).id();
-      queue.deadLetters.noteDeath(session);
-      queue.make(new QueueFact.Died(id, DeadLetter.Reason.RELEASED));
-    }
-    return Future.succeededFuture(hasItem);
-  }
-
   Future<Value> peek() {
-    if (!hasItem()) {
-      throw nothing();
+    if (state.items.size() == 0) {
+      throw new Empty("the queue has no items that can be taken now");
     }
     return Future.succeededFuture(state.items.head().item());
   }
 
   Future<List<Value>> peekMany(int most) {
     Bulk room = new Bulk(most);
-    return Future.succeededFuture(state.items.ahead().map(Held::item).takeWhile(room::admits).toList());
+    return Future.succeededFuture(Stream.concat(state.items.ahead(), state.blocked.values().stream())
+        .map(Held::item).takeWhile(room::admits).toList());
   }
 
   String taker() {

@@ -1,5 +1,6 @@
 package io.holdfast.contract;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
@@ -176,7 +177,8 @@ sealed interface Kind {
 
   private static Kind entries(Class<?> record, Map<String, Kind> entries) {
     for (RecordComponent component : record.getRecordComponents()) {
-      entries.put(Names.snakeCase(component.getName()), of(component.getGenericType()));
+      String mayBeMissing = component.isAnnotationPresent(AbsentIfEmpty.class) ? "?" : "";
+      entries.put(Names.snakeCase(component.getName()) + mayBeMissing, of(component.getGenericType()));
     }
     return new Entries(entries);
   }

@@ -6,6 +6,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Wait;
+import io.holdfast.types.DeadLetter;
+import io.holdfast.types.DeadLetter.Reason;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedList;
 import io.holdfast.types.SharedQueue;
@@ -14,6 +16,7 @@ import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +100,24 @@ class UnfitResultContractTest extends ContractHost {
     await(texts.release(await(texts.lease()).id()));
     assertHadNoEffect(failureOf(objects.queue(name, Job.class).takeDeadLetter()));
     assertThat(await(texts.takeDeadLetter()).item()).isEqualTo("a");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theUnfitItemIsSetAsideAndHidesNoOtherDeadLetter(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    String name = "unfit-aside-" + entrance;
+    await(objects.queue(name, String.class, DictValue.of("max_deliveries", 1)).put("a"));
+    SharedQueue<Job> jobs = objects.queue(name, Job.class);
+    Job good = new Job("good", 1);
+    await(jobs.put(good));
+    assertHadNoEffect(failureOf(jobs.leaseMany(2, 60_000, Wait.none())));
+    assertHadNoEffect(failureOf(jobs.lease()));
+    assertThat(await(jobs.setAside())).isTrue();
+    await(jobs.fail(await(jobs.lease()).id(), "boom"));
+    assertThat(await(jobs.deadLetters(1, 10))).containsExactly(new DeadLetter<>(1, null, 1, Reason.RELEASED),
+        new DeadLetter<>(2, good, 1, Reason.RELEASED, Optional.of("boom")));
+    assertThat(await(jobs.job(2)).orElseThrow().item()).isEqualTo(good);
   }
 
   /** A batch that came over a wire may have done more than remove something, and is not put back. */

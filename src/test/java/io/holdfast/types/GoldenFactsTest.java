@@ -9,6 +9,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import io.holdfast.types.SharedSchedule.Missed;
 import io.holdfast.value.Value;
+import io.holdfast.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,6 +36,15 @@ class GoldenFactsTest {
         new CommonFact.ExpiryDated(3)));
     facts.put(QueueObject.class, List.of(new QueueFact.Named(7, "invoice-7", 1_000), new QueueFact.KeyFreed("a"),
         new QueueFact.KeyKept("a", 1_000), new QueueFact.NamedDead(1, "a", 0)));
+    QueueFact.DeadJob dead = new QueueFact.DeadJob(1, 7, Optional.of("g"), Optional.of("boom"));
+    facts.put(JoinableQueueObject.class, List.of(new QueueFact.Paused(true), new QueueFact.Untried(3),
+        new QueueFact.Erred(7, "boom"), new QueueFact.Grouped(7, "g"), new QueueFact.Follows(8, "a", 0),
+        new QueueFact.Blocked(8, Value.of("x"), 0), new QueueFact.Cancelled(7), new QueueFact.Replaced(7, Value.of(1)),
+        new QueueFact.Hurried(7), new QueueFact.Revived(1), new QueueFact.SetAside(7), dead,
+        new QueueFact.JobPutBack(new QueueFact.Held(7, Value.of(1), 0), Optional.of(new QueueFact.Named(7, "a", 0)),
+            Optional.of("g"), Optional.empty()),
+        new QueueFact.DeadJobPutBack(new QueueFact.Buried(1, Value.of(1), 2, DeadLetter.Reason.RELEASED),
+            Optional.of(new QueueFact.NamedDead(1, "a", 0)), dead)));
     facts.put(ScheduleObject.class, List.of(
         new ScheduleFact.Planned("nightly", call, Optional.empty(), Optional.of("0 2 * * *"), Optional.of("UTC"),
             Missed.SKIP, 1_800_000_000_000L),

@@ -239,7 +239,7 @@ class QueueBulkAndDelayTest {
     assertThat(call("size")).isEqualTo(Value.of(1));
     assertThat(call("peek")).isEqualTo(Value.of("later"));
     kit.passTime(1);
-    assertThat(kit.facts()).hasSize(2);
+    assertThat(kit.facts()).filteredOn(QueueFact.class::isInstance).hasSize(2);
   }
 
   @Test
@@ -292,17 +292,17 @@ class QueueBulkAndDelayTest {
   // ---------------------------------------------------------------- another host
 
   @Test
-  void leasesAndDelaysBeginAnewInFull() {
+  void leasesBeginAgainInFullAndDelaysGoOn() {
     call("put_many", List.of("a", "b"));
     kit.call("s1", "h", "lease", 100).result();
     call("put", "later", 0, 200);
     kit.passTime(90);
-    kit = kit.restarted();
+    kit = kit.restartedAfter(2).restoredAfter(3);
     kit.passTime(99);
     assertThat(call("leased")).isEqualTo(Value.of(1));
     kit.passTime(1);
     assertThat(call("peek_many")).isEqualTo(list("a", "b"));
-    kit.passTime(99);
+    kit.passTime(4);
     assertThat(call("delayed")).isEqualTo(Value.of(1));
     kit.passTime(1);
     assertThat(call("peek_many")).isEqualTo(list("a", "b", "later"));

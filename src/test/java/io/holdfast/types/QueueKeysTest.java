@@ -92,10 +92,10 @@ class QueueKeysTest {
     call("put_unique", 1, "a", 0, 0, 5_000);
     call("get", 0);
     assertThat(put("a")).isEqualTo(REFUSED);
-    kit.passTime(4_999);
-    kit = kit.restarted();
-    kit.passTime(4_999);
-    assertThat(put("a")).as("times start again after a restart").isEqualTo(REFUSED);
+    kit.passTime(4_000);
+    kit = kit.restartedAfter(500).restoredAfter(400);
+    kit.passTime(99);
+    assertThat(put("a")).as("the time goes on through restarts").isEqualTo(REFUSED);
     kit.passTime(1);
     assertThat(put("a")).isEqualTo(ADDED);
   }

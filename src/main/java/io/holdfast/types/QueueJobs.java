@@ -1,0 +1,130 @@
+package io.holdfast.types;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.types.DeadLetterList.Letter;
+import io.holdfast.types.QueueFact.DeadJob;
+import io.holdfast.types.QueueFact.Held;
+import io.holdfast.types.QueueFact.HeldBack;
+import io.holdfast.types.QueueFact.Lent;
+import io.holdfast.types.QueueFact.Named;
+import io.holdfast.types.QueueFact.NamedDead;
+import io.holdfast.types.QueuedJob.State;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds, cancels and hurries single jobs of a queue. The id of a job is its arrival. */
+final class QueueJobs {
+  private final QueueObject queue;
+  private final QueueState state;
+
+  QueueJobs(QueueObject queue, QueueState state) {
+    this.queue = queue;
+    this.state = state;
+  }
+
+  Future<Optional<QueuedJob<Value>>> job(Value keyOrId) {
+    return Future.succeededFuture(alive(arrivalOf(keyOrId))
+        .or(() -> Optional.ofNullable(letterOf(keyOrId)).map(QueueJobs::dead)));
+  }
+
+  Future<List<QueuedJob<Value>>> delayedJobs(long after, int most) {
+    Bulk room = new Bulk(most);
+    return Future.succeededFuture(state.delays.tailMap(after, false).values().stream().map(this::delayed)
+        .takeWhile(job -> room.admits(job.item(), List.of(job.key(), job.group(), job.error()))).toList());
+  }
+
+  Future<Boolean> cancel(Value keyOrId) {
+    long arrival = arrivalOf(keyOrId);
+    if (arrival != QueueState.NOBODY && keyOrId instanceof StringValue key) {
+      return Future.succeededFuture(cancelAllWith(key.value()));
+    } else if (cancel(arrival)) {
+      return Future.succeededFuture(true);
+    }
+    Letter letter = letterOf(keyOrId);
+    if (letter != null) {
+      queue.make(new QueueFact.DeadLetterTaken(letter.number()));
+    }
+    return Future.succeededFuture(letter != null);
+  }
+
+  /** Cancels the job with the key and the one that is to follow it, unless leased. Returns whether there was any. */
+  boolean cancelAllWith(String key) {
+    boolean hadFollower = cancel(state.keys.followerOf(key));
+    return cancel(state.keys.holderOf(key)) || hadFollower;
+  }
+
+  private boolean cancel(long arrival) {
+    boolean isThere = state.isPending(arrival);
+    if (isThere) {
+      queue.make(new QueueFact.Cancelled(arrival));
+    }
+    return isThere;
+  }
+
+  Future<Boolean> runNow(Value keyOrId) {
+    long arrival = arrivalOf(keyOrId);
+    if (!state.isPending(arrival)) {
+      Letter letter = alive(arrival).isPresent() ? null : letterOf(keyOrId);
+      if (letter == null) {
+        return Future.succeededFuture(false);
+      }
+      queue.deadLetters.requireRequeueable(letter);
+      queue.make(new QueueFact.Revived(letter.number()));
+    } else {
+      queue.make(new QueueFact.Hurried(arrival));
+    }
+    return Future.succeededFuture(true);
+  }
+
+  private long arrivalOf(Value keyOrId) {
+    if (keyOrId instanceof StringValue key) {
+      QueuePuts.requireShort("key", key.value());
+      return state.keys.holderOf(key.value());
+    } else if (keyOrId instanceof IntValue id) {
+      return id.value();
+    }
+    throw new BadArguments("'key_or_id' is a job's key, which is text, or its id, which is a whole number; not "
+        + keyOrId.typeName());
+  }
+
+  private Letter letterOf(Value keyOrId) {
+    return keyOrId instanceof StringValue key ? state.deadLetters.latestWith(key.value())
+        : state.deadLetters.ofArrival(arrivalOf(keyOrId));
+  }
+
+  private Optional<QueuedJob<Value>> alive(long arrival) {
+    if (arrival == QueueState.NOBODY) {
+      return Optional.empty();
+    } else if (state.delays.containsKey(arrival)) {
+      return Optional.of(delayed(state.delays.get(arrival)));
+    }
+    Held waiting = state.findWaiting(arrival);
+    return waiting != null ? Optional.of(shown(waiting, State.WAITING, Optional.empty()))
+        : state.leases.values().stream().filter(lease -> lease.arrival() == arrival).findFirst().map(this::leased);
+  }
+
+  private QueuedJob<Value> delayed(HeldBack job) {
+    return shown(job.held(), State.DELAYED, state.delayEnds.leftMs(job.arrival()));
+  }
+
+  private QueuedJob<Value> leased(Lent job) {
+    return shown(job.held(), State.LEASED, state.leaseEnds.leftMs(job.id()));
+  }
+
+  private QueuedJob<Value> shown(Held job, State where, Optional<Long> leftMs) {
+    long id = job.arrival();
+    return new QueuedJob<>(id, job.item(), where, Optional.ofNullable(state.keys.ofItem(id)).map(Named::key),
+        Optional.ofNullable(state.groups.of(id)), job.deliveries(), leftMs.map(ms -> Math.max(0, ms)),
+        state.errorOf(id));
+  }
+
+  private static QueuedJob<Value> dead(Letter letter) {
+    return new QueuedJob<>(letter.job().map(DeadJob::arrival).orElse(QueueState.NOBODY), letter.item(), State.DEAD,
+        letter.name().map(NamedDead::key), letter.job().flatMap(DeadJob::group), letter.buried().deliveries(),
+        Optional.empty(), letter.job().flatMap(DeadJob::error));
+  }
+}
