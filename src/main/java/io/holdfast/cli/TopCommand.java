@@ -9,6 +9,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.InUse;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Held;
@@ -23,6 +24,7 @@ import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Option;
 @Command(name = "top", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Show what is stuck in a host and its cluster, and why.",
-      "Then the objects that are held and waited for, the queues, and actors by type.",
+      "Then the objects that are held and waited for, the queues, what was dropped or failed, and actors by type.",
       "Repeats every second until Ctrl-C."
     },
     footerHeading = "%nExamples:%n",
@@ -114,16 +116,37 @@ final class TopCommand implements CliCommand {
       }
       queues.print(out);
     }
+    if (!overview.losses().isEmpty()) {
+      out.println();
+      printLosses(out, overview);
+    }
     if (!overview.actors().isEmpty()) {
       out.println();
       printActors(out, overview);
     }
   }
 
-  /** Actors and classes come with the reasons of other things, because old clients know no more. */
+  private static void printLosses(PrintStream out, Overview overview) {
+    TextTable losses = new TextTable("LOST BY", "TYPE", "WHAT", "COUNT", "LAST");
+    overview.losses().forEach(loss -> losses.add(InUse.label(loss.object()), loss.type(),
+        loss.outcome().name().toLowerCase(Locale.ROOT) + " " + loss.what(), loss.count(),
+        Ages.text(loss.agoMs()) + " ago"));
+    losses.print(out);
+    overview.losses().stream().filter(loss -> overview.stuck().stream().noneMatch(one -> tells(one, loss)))
+        .forEach(loss -> out.println(TextTable.plain(InUse.label(loss.object()) + ": " + loss.text())));
+  }
+
+  private static boolean tells(Stuck stuck, Loss loss) {
+    return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text());
+  }
+
+  /** Actors, classes and losses come with the reasons of other things, because old clients know no more. */
   private static String label(Stuck stuck, Overview overview) {
     String age = Ages.text(stuck.sinceMs());
-    if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
+    Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
+    if (loss.isPresent()) {
+      return loss.get().outcome() + " " + age + " ago";
+    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
       return "ACTORS WAIT for " + age;
     } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
       return "ACTORS FAILED " + age + " ago";

@@ -149,7 +149,7 @@ final class HostOverview {
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
-        actors.leading().map(ActorTable::use).orElse(List.of()), actors.problems());
+        actors.leading().map(ActorTable::use).orElse(List.of()), actors.problems(), inUse.losses().lately(nowMs));
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
@@ -168,6 +168,7 @@ final class HostOverview {
 
   /** Remembers how this host is used. Call it every {@link History#SAMPLE_EVERY_MS}. */
   void sample() {
+    inUse.losses().logOverdue(clock.nowMs());
     here().onSuccess(view -> // on a worker thread
         history.sample(clock.nowMs(), view.objects(), new OverviewBuilder(List.of(view), options.getStuck()).stuck()));
   }

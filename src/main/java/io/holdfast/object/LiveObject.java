@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.CommonFact;
 import io.holdfast.journal.CommonFact.Dated;
 import io.holdfast.journal.CommonFact.DatedKey;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import java.util.function.Consumer;
@@ -118,9 +119,13 @@ final class LiveObject {
   /** @throws Unavailable when not all hosts of the cluster have the version that can read this fact */
   void requireReadable(Object fact) {
     if (!type.facts().isReadable(fact, host.journal().protocol())) {
-      throw new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
-          + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
+      throw needsLaterVersion();
     }
+  }
+
+  static Unavailable needsLaterVersion() {
+    return new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
+        + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
   }
 
   static Broken broken(String why) {
@@ -131,6 +136,10 @@ final class LiveObject {
   void breakBecause(String why) {
     if (whyEnded == null) {
       breakOff.accept(broken(why));
+      if (object.serves) { // the cause may quote the state, so it is for callers only
+        host.lost(new Loss(name, type.name(), Loss.Outcome.FAILED, "turns", 1, 0, "The object is broken. Each call "
+            + "of it says why. Drop it to use its name again."));
+      }
     }
   }
 

@@ -113,13 +113,21 @@ final class ObjectSession {
     return had;
   }
 
-  /** What has not been confirmed goes back, the latest first. @return the calls that had removed it */
-  List<Long> putBackUnread() {
+  /**
+   * What has not been confirmed goes back, the latest first.
+   *
+   * @param lost runs for each answer of which something has no place any more
+   * @return the calls that had removed it
+   */
+  List<Long> putBackUnread(Runnable lost) {
     List<Long> calls = new ArrayList<>(0);
     for (Iterator<KeptAnswer> latest = answers.descendingIterator(); latest.hasNext();) {
       KeptAnswer answer = latest.next();
       if (answer.toConfirm) {
-        answer.putBack();
+        boolean hasRemoved = !answer.removed().isEmpty();
+        if (!answer.putBack() && hasRemoved) {
+          lost.run();
+        }
         calls.add(answer.callId);
       }
     }

@@ -14,18 +14,20 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
-    List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems) {
+    List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
+    List<Loss> losses) {
 
-  /** Hosts of version 0.2 tell neither actors nor problems. */
+  /** Hosts of version 0.2 tell no actors, problems or losses. */
   public NodeView {
     actors = actors == null ? List.of() : actors;
     problems = problems == null ? List.of() : problems;
+    losses = losses == null ? List.of() : losses;
   }
 
   /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
-    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of());
+    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of());
   }
 
   /**
@@ -44,6 +46,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       telling.add(new InUse(object.name(), object.type(), who, object.use(), object.stillMs(), object.trace()));
       left -= 1 + who.holders().size() + who.waiting().size();
     }
-    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems);
+    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses);
   }
 }

@@ -16,22 +16,25 @@ import java.util.List;
  * @param lately what happened, the latest first
  * @param quotas the fullest first; in a cluster, each at the host where it is fullest
  * @param actors by type: first those whose messages wait or have failed, then those with most actors
+ * @param losses what objects have dropped or failed to do in the last day, the latest first
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
-    Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors) {
+    Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses) {
 
-  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors. */
+  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
   public Overview {
     quotas = quotas == null ? List.of() : quotas;
     actors = actors == null ? List.of() : actors;
+    losses = losses == null ? List.of() : losses;
   }
 
-  /** Without actors. */
+  /** Without actors and losses. */
   public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
       List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
       List<QuotaUse> quotas) {
-    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, List.of());
+    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, List.of(),
+        List.of());
   }
 
   /** Without quotas. */
@@ -62,7 +65,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     NO_TAKER,
     /** Callers wait to put items into a full queue. */
     FULL,
-    /** A queue has new dead letters, or a message or a reminder of an actor has failed. */
+    /** A queue has new dead letters, an object has a new {@link Loss}, or a message or reminder of an actor failed. */
     DEAD_LETTERS,
     /** Callers wait at a barrier or latch, and nobody else comes. */
     MISSING_PARTY,

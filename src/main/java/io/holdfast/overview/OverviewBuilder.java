@@ -27,6 +27,7 @@ public final class OverviewBuilder {
   private final Thresholds thresholds;
   private final List<InUse> objects;
   private final Map<String, Client> clients;
+  private final List<Loss> losses;
   private final List<Stuck> stuck = new ArrayList<>();
   private final Set<String> stuckNames = new HashSet<>();
 
@@ -44,6 +45,10 @@ public final class OverviewBuilder {
       view.problems().forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
     }
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
+    losses = views.stream().flatMap(view -> view.losses().stream()).sorted(Comparator.comparingLong(Loss::agoMs))
+        .toList();
+    losses.stream().filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).forEach(loss -> stuck.add(
+        new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     views.forEach(view -> view.actors().forEach(this::findStuck));
     stuck.forEach(one -> stuckNames.addAll(one.objects()));
@@ -91,7 +96,7 @@ public final class OverviewBuilder {
     return new Overview(time, node, rates, stuck.stream().limit(most).toList(), held(most), queues(most),
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
-            .limit(most).toList(), thresholds, quotas(most), actors(most));
+            .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList());
   }
 
   private List<ActorUse> actors(int most) {

@@ -175,6 +175,7 @@ class BrokenTurnsTest {
     KitCall waiting = call("reach", 5);
     call("throw_in", "ready");
     assertThat(waiting.failure()).isInstanceOf(Broken.class).hasMessageContaining("ready");
+    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.text()).contains("is broken"));
     assertThat(call("get").failure()).isInstanceOf(Broken.class);
   }
 

@@ -48,6 +48,7 @@ class UnreadAnswersTest {
     kit.call("other", "", "get").result();
     kit.endSession("taker");
     assertThat(ask("peek_many")).isEqualTo(Value.list(Value.of("a"), Value.of("b"), Value.of("c"), Value.of("e")));
+    assertThat(kit.losses()).isEmpty();
   }
 
   @Test
@@ -59,6 +60,7 @@ class UnreadAnswersTest {
     ask("put_unique", "second", "key");
     kit.endSession("taker");
     assertThat(ask("peek_many")).isEqualTo(Value.from(List.of("a", "b", "second")));
+    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.what()).isEqualTo("unreceived results"));
   }
 
   @Test

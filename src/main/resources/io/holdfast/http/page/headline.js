@@ -23,6 +23,8 @@ function oneThing({ reason, objects, clients }, names) {
     case 'no_taker': return `Nobody takes items from ${what}`;
     case 'full': return `${what} is full`;
     case 'dead_letters': return `${what} has new dead letters`;
+    case 'dropped': return `${what} has dropped something`;
+    case 'failed': return `Something has failed in ${what}`;
     case 'missing_party': return `Somebody is missing at ${what}`;
     case 'refuses_writes': return 'The host refuses to write';
     case 'actors_wait': return 'Messages or reminders of actors wait';
@@ -45,7 +47,7 @@ function behind(stuck, { held, rates }) {
     const sum = some => some.reduce((all, one) => all + one.waits, 0);
     const messages = sum(stuck.filter(({ reason }) => reason === 'actors_wait'));
     const callers = sum(stuck) - messages;
-    const timed = stuck.filter(({ reason }) => reason !== 'no_class' && reason !== 'actors_failed');
+    const timed = stuck.filter(({ reason }) => !['no_class', 'actors_failed', 'dropped', 'failed'].includes(reason));
     const began = duration(Math.max(0, ...timed.map(({ since_ms }) => since_ms)));
     return [
       callers && `${counted(callers, 'caller waits', 'callers wait')} because of this.`,
@@ -60,7 +62,7 @@ function behind(stuck, { held, rates }) {
 }
 
 export function Headline({ overview, names, past }) {
-  const stuck = overview.stuck.map(one => ({ ...one, reason: reasonOf(one, overview.nodes) }));
+  const stuck = overview.stuck.map(one => ({ ...one, reason: reasonOf(one, overview) }));
   return html`
     <div class="headline">
       <div>

@@ -9,6 +9,7 @@ import { Headline } from './headline.js';
 import { Held } from './held.js';
 import { signOut, viewer } from './host.js';
 import { follow } from './live.js';
+import { Losses } from './losses.js';
 import { Name, namesIn } from './names.js';
 import { Events, Nodes } from './nodes.js';
 import { ObjectPanel } from './object.js';
@@ -54,6 +55,7 @@ function Everything({ overview, names, me }) {
       <div>
         <${Stuck} overview=${overview} names=${names} me=${me} />
         <${Held} overview=${overview} />
+        <${Losses} overview=${overview} />
         <${Actors} overview=${overview} />
         <${Clients} overview=${overview} />
         <${Quotas} overview=${overview} />

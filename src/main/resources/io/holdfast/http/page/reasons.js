@@ -1,7 +1,12 @@
-/** The host tells what is stuck about actors and classes with the reasons of other things: old clients know no more. */
+/** The host tells of actors, classes and losses with the reasons of other things: old clients know no more. */
 
-/** The reason, or `actors_wait`, `actors_failed` or `no_class`. */
-export function reasonOf({ reason, objects, text }, nodes) {
+/** The reason, or `actors_wait`, `actors_failed`, `no_class`, `dropped` or `failed`. */
+export function reasonOf({ reason, objects, text }, { nodes, losses }) {
+  const loss = reason === 'dead_letters'
+    && losses.find(({ object, latest }) => object === objects[0] && text.endsWith(latest));
+  if (loss) {
+    return loss.outcome;
+  }
   if (reason === 'refuses_writes') {
     return nodes.some(({ ready, why }) => !ready && text.endsWith(why)) ? reason : 'no_class';
   }

@@ -18,6 +18,8 @@ const LABELS = {
   actors_wait: 'not delivered',
   actors_failed: 'since it failed',
   no_class: 'no class',
+  dropped: 'since it dropped',
+  failed: 'since it failed',
 };
 /** What stands in the place of objects, if there are none to name. */
 const SUBJECTS = { actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host' };
@@ -41,11 +43,11 @@ export function Stuck({ overview, names, me }) {
     return null;
   }
   const actions = overview.stuck.map(trouble => remedies(trouble, overview, names, me));
-  const reasons = overview.stuck.map(trouble => reasonOf(trouble, overview.nodes));
+  const reasons = overview.stuck.map(trouble => reasonOf(trouble, overview));
   return html`
     <section aria-label="What is stuck, and why">
       <ul class="reasons">${overview.stuck.map((trouble, at) => html`
-        <li class="stuck" key=${trouble.reason + (trouble.objects.join() || at)}>
+        <li class="stuck" key=${reasons[at] + (trouble.reason === 'dead_letters' ? at : trouble.objects.join() || at)}>
           <div class="which">${trouble.objects.map(name => html`
             <a href=${objectAddress(name)}><${ObjectName} name=${name} /></a>`)}
             ${SUBJECTS[reasons[at]] && html`<b>${SUBJECTS[reasons[at]]}</b>`}
