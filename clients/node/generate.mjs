@@ -83,6 +83,14 @@ function generic({ variables }, ending = '') {
   return variables.length > 0 ? `<${variables.map((variable) => variable + ending).join(', ')}>` : '';
 }
 
+/** @returns {string[]} the method, if the type has options that can change */
+function changeOptions(type) {
+  const names = type.options.filter((each) => each.changeable).map((each) => `'${each.name}'`);
+  const { doc } = model.every_object.operations.find(({ name }) => name === 'change_options');
+  return names.length === 0 ? [] : [`${comment(doc, '  ')}\n  changeOptions(\n`
+    + `      options: Partial<Pick<${pascal(type.name)}Options, ${names.join(' | ')}>>,\n  ): Promise<any>;`];
+}
+
 function declaration(type) {
   const [same] = model.types // with a shorter name: a joinable_queue is a queue
     .filter((each) => JSON.stringify(each.operations) === JSON.stringify(type.operations)
@@ -91,7 +99,8 @@ function declaration(type) {
   const parents = same ? [shared(same)] : ['SharedObject', ...(MORE[type.name] ? [MORE[type.name]] : [])];
   const head = `${comment(type.doc, '')}\nexport interface Shared${pascal(type.name)}${generic(type, ' = any')} `
     + `extends ${parents.join(', ')} {`;
-  const methods = same ? '' : `\n${type.operations.map((each) => method(each, type)).join('\n\n')}\n`;
+  const methods = same ? ''
+    : `\n${[...type.operations.map((each) => method(each, type)), ...changeOptions(type)].join('\n\n')}\n`;
   return `${options(type)}${head}${methods}}`;
 }
 
@@ -106,7 +115,8 @@ function maker(type) {
   const given = `options${type.options.some((each) => !('default' in each)) ? '' : '?'}: `
     + `${type.options.length > 0 ? pascal(type.name) : 'Common'}Options`;
   const head = `  ${camel(type.name)}${generic(type, ' = any')}`;
-  return `${head}(name: string, ${given}): ${shared(type)};\n${head}(${given}): ${shared(type)};`;
+  const named = given.replace('options:', 'options?:'); // an object that exists needs none
+  return `${head}(name: string, ${named}): ${shared(type)};\n${head}(${given}): ${shared(type)};`;
 }
 
 /** types.d.ts */

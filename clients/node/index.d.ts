@@ -42,6 +42,8 @@ export function connect(address: string, options: ConnectOptions): Promise<Holdf
 export interface CommonOptions {
   /** Drops the object after this time. */
   ttl_ms?: number;
+  /** With true, each use starts `ttl_ms` again: the object ends when it is idle. The next call makes it again. */
+  ttl_idle?: boolean;
   /** Whether the object outlives its host. By default it does if it has a name and the host a journal. */
   durability?: 'journal' | 'memory';
 }

@@ -177,6 +177,15 @@ export interface SharedBarrier extends SharedObject {
 
   /** Makes the barrier usable again and empty. Callers that wait fail with BrokenBarrierError. */
   reset(): Promise<void>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<BarrierOptions, 'parties' | 'timeout_ms'>>,
+  ): Promise<any>;
 }
 
 export interface BoundedSemaphoreOptions extends CommonOptions {
@@ -481,6 +490,15 @@ export interface SharedLimiter extends SharedObject {
    * milliseconds there may be enough. Callers that wait in acquire come first.
    */
   tryAcquire(permits?: Integer): Promise<{ acquired: boolean; retry_after_ms: number }>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<LimiterOptions, 'limit' | 'per_ms'>>,
+  ): Promise<any>;
 }
 
 /**
@@ -830,6 +848,15 @@ export interface SharedPool<V = any> extends SharedObject {
       timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[]; named:
       any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
       })[]>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<PoolOptions, 'calls' | 'bytes' | 'workers' | 'patience_ms'>>,
+  ): Promise<any>;
 }
 
 export interface QueueOptions extends CommonOptions {
@@ -1111,6 +1138,15 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * remembers the contexts of its latest 10,000 traced items, in memory.
    */
   traceOf(id: Integer): Promise<any>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<QueueOptions, 'maxsize' | 'kind' | 'max_deliveries' | 'max_dead_letters'>>,
+  ): Promise<any>;
 }
 
 export interface RlockOptions extends CommonOptions {
@@ -1319,6 +1355,15 @@ export interface SharedSemaphore extends SharedObject, Exclusive {
 
   /** Returns the fencing token of the caller's hold, or null if it holds nothing. */
   token(): Promise<number | null>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<SemaphoreOptions, 'value'>>,
+  ): Promise<any>;
 }
 
 /**
@@ -1491,6 +1536,15 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
 
   /** Removes a subscription. Returns true if there was one. */
   unsubscribe(name: string): Promise<boolean>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<TopicOptions, 'history' | 'history_bytes'>>,
+  ): Promise<any>;
 }
 
 export interface ValueOptions extends CommonOptions {
@@ -1621,7 +1675,8 @@ export interface Host {
       objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: { used:
       number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting: number;
       delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } |
-      null })[] }>;
+      null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number;
+      ago_ms: number; latest: string })[] }>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
@@ -1657,9 +1712,9 @@ export interface Host {
  * memory of one host until it is dropped or nobody has used it for the host's idle limit, one hour by default.
  */
 export interface Types {
-  array(name: string, options: ArrayOptions): SharedArray;
+  array(name: string, options?: ArrayOptions): SharedArray;
   array(options: ArrayOptions): SharedArray;
-  barrier(name: string, options: BarrierOptions): SharedBarrier;
+  barrier(name: string, options?: BarrierOptions): SharedBarrier;
   barrier(options: BarrierOptions): SharedBarrier;
   boundedSemaphore(name: string, options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
   boundedSemaphore(options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
@@ -1675,7 +1730,7 @@ export interface Types {
   joinableQueue<V = any>(options?: JoinableQueueOptions): SharedJoinableQueue<V>;
   latch(name: string, options?: LatchOptions): SharedLatch;
   latch(options?: LatchOptions): SharedLatch;
-  limiter(name: string, options: LimiterOptions): SharedLimiter;
+  limiter(name: string, options?: LimiterOptions): SharedLimiter;
   limiter(options: LimiterOptions): SharedLimiter;
   list<V = any>(name: string, options?: CommonOptions): SharedList<V>;
   list<V = any>(options?: CommonOptions): SharedList<V>;

@@ -91,7 +91,19 @@ class Parameter:
         return "%s: %s%s" % (self.name, self.type, "" if self.default is None else " = " + self.default)
 
 
+def change_options(operation, result):
+    """It takes options as the constructors do: by name, and times in seconds."""
+    yield "    def change_options(self, options: Optional[Dict[str, Any]] = None, /, **named: Any) -> %s:" % result
+    doc = '"""%s For example: `mails.change_options(limit=50, per=60)`"""' % operation["doc"]
+    yield from ("        " + line for line in textwrap.wrap(doc, WIDTH - 8))
+    yield '        return self._call("change_options", changes(options, named, TIME_OPTIONS))'
+    yield ""
+
+
 def method(operation, result, name):
+    if name == "change_options":
+        yield from change_options(operation, result)
+        return
     parameters = [Parameter(each) for each in operation["parameters"]]
     opening = "    def %s(" % name
     signature = ", ".join(["self"] + [str(each) for each in parameters])
@@ -169,6 +181,7 @@ def written(types, awaitable):
         yield "from .aio_proxy import Answer, Proxy"
     else:
         yield "from .proxy import Proxy"
+    yield "from .options import changes"
     hold = "" if awaitable else "Hold, "
     yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
     yield "                      QueuedJob, ScheduledJob)"
@@ -176,6 +189,8 @@ def written(types, awaitable):
     yield ""
     yield 'K = TypeVar("K")'
     yield 'V = TypeVar("V")'
+    options = {option["name"] for described in types["types"] for option in described["options"]}
+    yield "TIME_OPTIONS = %s" % json.dumps(sorted(name[:-3] for name in options if name.endswith("_ms")))
     for name, key in (("ObjectOperations", "every_object"), ("HostOperations", "host")):
         yield from class_of(name, types[key], base, types[key]["operations"], taken.get(name, set()), awaitable)
     for described in types["types"]:

@@ -18,6 +18,14 @@ for (const [type, operations] of Object.entries(TYPES)) {
   }
 }
 
+// Not a method of all proxies: a class of a worker may have one of this name.
+const CHANGE_OPTIONS = new Operation('change_options', ['options']);
+for (const type of Object.keys(TYPES).filter((name) => name !== 'host')) {
+  define(type, 'changeOptions', function changeOptions(options) {
+    return this[CALL](CHANGE_OPTIONS, [options]);
+  });
+}
+
 function define(type, name, value) {
   Object.defineProperty(PROXIES[type].prototype, name, { value, configurable: true, writable: true });
 }

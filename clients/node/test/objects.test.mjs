@@ -37,6 +37,23 @@ after(async () => {
   await host.stop();
 });
 
+test('options change in place, and a class of a worker keeps its method of that name', async () => {
+  await holdfast.limiter('mails').changeOptions({ limit: 50 });
+  await holdfast.object('Printer', 'printer').changeOptions('A4');
+  assert.deepEqual(calls.filter(({ op }) => op !== 'create').map(({ op, args }) => [op, args]),
+    [['change_options', [{ limit: 50 }]], ['changeOptions', ['A4']]]);
+});
+
+test('a call that may wait makes an object again that has ended when idle, with its options', async () => {
+  const options = { limit: 5, ttl_ms: 60_000, ttl_idle: true };
+  let lives = 0;
+  answers.create = () => ({ name: 'ann', type: 'limiter', incarnation: ++lives, created: true });
+  answers.acquire = ({ incarnation }) => incarnation > 1 || new errors.ObjectGone(
+    "the object 'ann' has expired while it was idle: 'ann' is gone; ask for the name again to get a new one");
+  assert.equal(await holdfast.limiter('ann', options).acquire(), true);
+  assert.deepEqual(calls.filter(({ op }) => op === 'create').map(({ args }) => args[2]), [options, options]);
+});
+
 test('an object is made when it is first used, and calls keep their order', async () => {
   const jobs = holdfast.queue('jobs', { maxsize: 10 });
   await Promise.all([jobs.put(1), jobs.put(2, undefined, 500), jobs.size()]);

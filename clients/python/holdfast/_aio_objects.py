@@ -5,14 +5,17 @@ from typing import Any, Callable, Dict as DictOf, Iterable, Optional, Tuple
 
 from . import aio_proxies as proxies
 from .arguments import entries_of, items_of
+from .options import given
 from .times import in_ms
 
 
 class Objects:
-    """Makes objects, or finds those with a name."""
+    """Makes objects, or finds those with a name. An option that is left out has its default in a new object, and may
+    have any value in one that exists."""
 
     _line: Any
     _name: Optional[str] = None
+    _lifetime: DictOf[str, Any] = {}  # options that make a new object end by itself
 
     def _make(self, type: str, options: DictOf[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
         """The proxy. @param fill: an operation and its arguments, for an object that is new"""
@@ -56,9 +59,9 @@ class Objects:
         return self._queue("joinable_queue", maxsize, "fifo", 0, 1000)
 
     def _queue(self, type: str, maxsize: int, kind: str, max_deliveries: int, max_dead_letters: int) -> Any:
-        given = {"kind": (kind, "fifo"), "max_deliveries": (max_deliveries, 0),
+        asked = {"kind": (kind, "fifo"), "max_deliveries": (max_deliveries, 0),
                  "max_dead_letters": (max_dead_letters, 1000), "maxsize": (max(0, maxsize), 0)}
-        return self._make(type, {name: value for name, (value, usual) in given.items() if value != usual})
+        return self._make(type, {name: value for name, (value, usual) in asked.items() if value != usual})
 
     def Event(self) -> proxies.Event:
         """A flag to wait for."""
@@ -72,13 +75,13 @@ class Objects:
         """A lock that its holder can acquire again."""
         return self._make("rlock", self._owned())
 
-    def Semaphore(self, value: int = 1) -> proxies.Semaphore:
-        """So many permits."""
-        return self._make("semaphore", dict(self._owned(), value=value))
+    def Semaphore(self, value: Optional[int] = None) -> proxies.Semaphore:
+        """So many permits, by default one."""
+        return self._make("semaphore", given(value=value, **self._owned()))
 
-    def BoundedSemaphore(self, value: int = 1) -> proxies.BoundedSemaphore:
-        """So many permits, and never more."""
-        return self._make("bounded_semaphore", dict(self._owned(), value=value))
+    def BoundedSemaphore(self, value: Optional[int] = None) -> proxies.BoundedSemaphore:
+        """So many permits, by default one, and never more."""
+        return self._make("bounded_semaphore", given(value=value, **self._owned()))
 
     def Condition(self, lock: Any = None) -> proxies.Condition:
         """A condition with a lock of its own, or with an existing Lock or RLock."""
@@ -88,36 +91,39 @@ class Objects:
             raise TypeError("Condition() takes a Lock or RLock of this host, not %r" % (lock,))
         return lock._condition(self._name or os.urandom(12).hex())
 
-    def Barrier(self, parties: int, action: Optional[Callable[[], Any]] = None,
+    def Barrier(self, parties: Optional[int] = None, action: Optional[Callable[[], Any]] = None,
                 timeout: Optional[float] = None) -> proxies.Barrier:
-        """A barrier. An action runs in a worker."""
+        """A barrier; a new one needs `parties`. An action runs in a worker."""
         if action is None:
-            return self._make("barrier", {"parties": parties, "timeout_ms": in_ms(timeout)})
+            return self._make("barrier", given(parties=parties, timeout_ms=in_ms(timeout)))
+        if parties is None:
+            raise TypeError("a barrier with an action is always new, so it needs 'parties'")
         return self._acting(parties, action, timeout)
 
-    def Value(self, typecode: Any, value: Any, lock: bool = True) -> proxies.Value[Any]:
+    def Value(self, typecode: Any = ..., value: Any = ..., lock: bool = True) -> proxies.Value[Any]:
         """One value. It needs no lock, because every change is atomic."""
-        return self._make("value", {"typecode": typecode, "value": value})
+        return self._make("value", {name: each for name, each in (("typecode", typecode), ("value", value))
+                                    if each is not ...})
 
-    def Array(self, typecode: str, sequence: Iterable[Any], lock: bool = True) -> proxies.Array:
+    def Array(self, typecode: Optional[str] = None, sequence: Iterable[Any] = (), lock: bool = True) -> proxies.Array:
         """Numbers or characters of one type. An existing array with this name keeps its items."""
-        return self._make("array", {"typecode": typecode}, ("extend", items_of(sequence)))
+        return self._make("array", given(typecode=typecode), ("extend", items_of(sequence)))
 
     def Namespace(self, **attributes: Any) -> proxies.Namespace:
         """Attributes. An existing namespace with this name keeps its own."""
         return self._make("namespace", {}, ("set_many", attributes) if attributes else None)
 
-    def Counter(self, value: int = 0) -> proxies.Counter:
-        """A whole number that many change."""
-        return self._make("counter", {"value": value})
+    def Counter(self, value: Optional[int] = None) -> proxies.Counter:
+        """A whole number that many change; by default it begins at 0."""
+        return self._make("counter", given(value=value))
 
-    def Latch(self, count: int = 1) -> proxies.Latch:
-        """A count that goes down to zero."""
-        return self._make("latch", {"count": count})
+    def Latch(self, count: Optional[int] = None) -> proxies.Latch:
+        """A count that goes down to zero, by default from 1."""
+        return self._make("latch", given(count=count))
 
-    def Limiter(self, limit: int, per: float = 1) -> proxies.Limiter:
-        """At most `limit` permits in any window of `per` seconds."""
-        return self._make("limiter", {"limit": limit, "per_ms": in_ms(per)})
+    def Limiter(self, limit: Optional[int] = None, per: Optional[float] = None) -> proxies.Limiter:
+        """At most `limit` permits in any window of `per` seconds, by default 1. A new one needs `limit`."""
+        return self._make("limiter", given(limit=limit, per_ms=in_ms(per)))
 
     def RWLock(self) -> proxies.RWLock:
         """A lock that many read under, or one writes under."""
@@ -127,9 +133,9 @@ class Objects:
         """Calls of other objects at a time, after a delay, or again and again."""
         return self._make("schedule", {})
 
-    def Topic(self, history: int = 1000) -> proxies.Topic[Any]:
-        """A log of messages that many follow."""
-        return self._make("topic", {"history": history})
+    def Topic(self, history: Optional[int] = None, history_bytes: Optional[int] = None) -> proxies.Topic[Any]:
+        """A log of messages that many follow. By default it keeps the latest 1,000, up to 16 MiB."""
+        return self._make("topic", given(history=history, history_bytes=history_bytes))
 
     def __getattr__(self, typeid: str) -> Callable[..., Any]:
         """Classes that attached workers offer, and objects that the host has under that name."""

@@ -3,12 +3,14 @@
 from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, TypeVar
 
 from .proxy import Proxy
+from .options import changes
 from .results import (Attempt, Created, DeadLetter, Delivery, Hold, MessageRange, Messages, ObjectCall,
                       QueuedJob, ScheduledJob)
 from .times import in_ms
 
 K = TypeVar("K")
 V = TypeVar("V")
+TIME_OPTIONS = ["patience", "per", "timeout"]
 
 
 class ObjectOperations(Proxy):
@@ -27,11 +29,11 @@ class ObjectOperations(Proxy):
         call was waiting. Needs a session."""
         return self._call("cancel", call)
 
-    def change_options(self, options: Dict[Any, Any]) -> Dict[Any, Any]:
+    def change_options(self, options: Optional[Dict[str, Any]] = None, /, **named: Any) -> Dict[Any, Any]:
         """Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
         and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
-        BadArguments for an option that cannot change."""
-        return self._call("change_options", options)
+        BadArguments for an option that cannot change. For example: `mails.change_options(limit=50, per=60)`"""
+        return self._call("change_options", changes(options, named, TIME_OPTIONS))
 
     def describe(self) -> Dict[Any, Any]:
         """Returns the object's name, type, incarnation and options, the number of its facts, and what its type adds.
@@ -45,7 +47,7 @@ class ObjectOperations(Proxy):
 
     def expire_after(self, ttl: float, idle: bool = False) -> None:
         """Drops the object after ttl seconds, from 1 ms to ten years. Calling this again restarts the time. With
-        idle=true every call of one of its type's operations restarts it too, and the object stays as long as callers
+        idle=true every batch and call of its type's operations restarts it too, and the object stays as long as callers
         wait in it. The full time also starts again when the host restarts."""
         return self._call("expire_after", in_ms(ttl), idle)
 

@@ -22,6 +22,7 @@ from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
 from .locks import WORKERS
 from .manager import Registry
+from .options import given as given_options, lifetime
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
 from .together import Together
@@ -39,6 +40,7 @@ class _Objects(Objects):
 
     def _make(self, type: str, options: Dict[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
         line, name = self._line, self._name
+        options = {**options, **self._lifetime}
         filling = None if fill is None else (fill[0], encoded(fill[1:]))
         making: List["asyncio.Future[Found]"] = []
 
@@ -62,7 +64,7 @@ class _Objects(Objects):
         return classes.get(type, classes[""])(line, None, make)
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
-        return self._make(typeid, {"args": list(args), "named": named})
+        return self._make(typeid, given_options(args=list(args) or None, named=named or None))
 
     def _is_offered(self, typeid: str) -> bool:
         """Whether a worker had a class of this name when the manager connected: a proxy is made without waiting."""
@@ -75,8 +77,8 @@ class _Objects(Objects):
 class Named(_Objects):
     """Finds the object with a name, or makes it."""
 
-    def __init__(self, line: Any, name: str) -> None:
-        self._line, self._name = line, name
+    def __init__(self, line: Any, name: str, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> None:
+        self._line, self._name, self._lifetime = line, name, lifetime(ttl, idle_ttl)
 
 
 class Manager(Registry, _Objects):
@@ -109,9 +111,13 @@ class Manager(Registry, _Objects):
         """The operations of the host itself, such as list() and status()."""
         return HostOperations(self._line, HOST)
 
-    def named(self, name: str) -> Named:
-        """Objects with this name. All clients of the host find them."""
-        return self._named(self._line, name)
+    def named(self, name: str, *, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> Named:
+        """Objects with this name. All clients of the host find them.
+
+        @param ttl: a new object ends after so many seconds
+        @param idle_ttl: a new object ends when nobody has used it for so many seconds. The next call makes it again
+        """
+        return self._named(self._line, name, ttl, idle_ttl)
 
     async def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""

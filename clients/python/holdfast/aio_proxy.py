@@ -4,7 +4,7 @@ from typing import Any, Callable, Coroutine, Generator, Optional, Tuple, TypeVar
 
 from .errors import HoldfastError, NoSuchObject, ObjectGone
 from .protocol import INCARNATION, Call, prefix_of
-from .proxy import HOST_PREFIX, Asked, Life, say_why
+from .proxy import HOST_PREFIX, MOST_MADE, Asked, Life, say_why
 from .values import Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
@@ -42,6 +42,8 @@ class Proxy:
     def __await__(self: P) -> Generator[Any, Any, P]:
         if self._making is not None:
             self._found((yield from self._making().__await__()))
+        elif self._asked is not None and self._asked.ends_when_idle():
+            yield from self._find_again().__await__()
         return self
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
@@ -50,7 +52,7 @@ class Proxy:
     def _send(self, op: str, arguments: str) -> Answer[Any]:
         return self._run(op, '","args":' + arguments + self._tail)
 
-    async def _run(self, op: str, rest: str) -> Any:
+    async def _run(self, op: str, rest: str, tries: int = MOST_MADE) -> Any:
         if self._making is not None:
             self._found(await self._making())
         line, call = self._line, Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
@@ -63,9 +65,9 @@ class Proxy:
         try:
             result = line.received_by_program(call)
         except (NoSuchObject, ObjectGone) as error:
-            if not await self._made_again(op, error):
+            if not tries or not await self._made_again(op, error):
                 raise
-            return await line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+            return await self._run(op, rest, tries - 1)
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result

@@ -9,6 +9,7 @@ from .errors import BadArguments, Denied
 from .keys import given_key, trimmed
 from .locks import WORKERS, acting_barrier
 from .objects import Objects
+from .options import given as given_options, lifetime
 from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxies import Remote
@@ -27,6 +28,7 @@ class _Objects(Objects):
     """Objects whose proxies are for threads."""
 
     def _make(self, type: str, options: Dict[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
+        options = {**options, **self._lifetime}
         filling = None if fill is None else (fill[0], encoded(fill[1:]))
         made = HostOperations(self._line, HOST).create(type, self._name, options)
         at = Reference(made["type"], made["name"], made["incarnation"])
@@ -40,7 +42,7 @@ class _Objects(Objects):
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         try:
-            return self._make(typeid, {"args": list(args), "named": named})
+            return self._make(typeid, given_options(args=list(args) or None, named=named or None))
         except BadArguments as unknown:
             if args or named or self._name is not None:
                 raise
@@ -70,8 +72,8 @@ def _found(line: Any, name: str) -> Proxy:
 class Named(_Objects):
     """Finds the object with a name, or makes it."""
 
-    def __init__(self, line: Any, name: str) -> None:
-        self._line, self._name = line, name
+    def __init__(self, line: Any, name: str, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> None:
+        self._line, self._name, self._lifetime = line, name, lifetime(ttl, idle_ttl)
 
 
 def _workers_first(kind: type, typeid: str) -> Callable[..., Any]:
@@ -183,9 +185,13 @@ class Manager(Registry, _Objects):
         """The operations of the host itself, such as list() and status()."""
         return HostOperations(self._line, HOST)
 
-    def named(self, name: str) -> Named:
-        """Objects with this name: `m.named("jobs").Queue(maxsize=10)`. All clients of the host find them."""
-        return self._named(self._line, name)
+    def named(self, name: str, *, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> Named:
+        """Objects with this name: `m.named("jobs").Queue(maxsize=10)`. All clients of the host find them.
+
+        @param ttl: a new object ends after so many seconds
+        @param idle_ttl: a new object ends when nobody has used it for so many seconds. The next call makes it again
+        """
+        return self._named(self._line, name, ttl, idle_ttl)
 
     def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""

@@ -1,6 +1,6 @@
 """Many calls at a time, without waiting for each answer."""
 from functools import partial
-from typing import Any, List, Optional
+from typing import Any, List, Optional, Set
 
 from .calls import Answer, _Guarded, guard_of
 from .errors import Cancelled, HoldfastError, Unknown
@@ -68,9 +68,13 @@ class Pipeline:
         self._unsent: List[Call] = []
         self._answers: List[_Sent] = []
         self._failed: List[_Sent] = []
+        self._found: Set[str] = set()  # the names of objects that end when idle
 
     def __call__(self, proxy: Any) -> Any:
         """The same object; its methods return an Answer."""
+        if proxy._asked is not None and proxy._asked.ends_when_idle() and proxy._at.name not in self._found:
+            proxy._find_again()  # later it would be too late to make it again: other calls would overtake the first
+            self._found.add(proxy._at.name)
         held = guard_of(proxy)
         return proxy._with(_line=self if held is None else _Guarded(self, held))
 

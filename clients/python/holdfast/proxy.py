@@ -7,7 +7,7 @@ import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .errors import HoldfastError, NoSuchObject, ObjectGone
+from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown, came_late
 from .protocol import INCARNATION, Settings, prefix_of
 from .values import Opener, Reference, encoded
 
@@ -36,22 +36,29 @@ class Life:
 
 Fill = Tuple[str, str]  # the operation that fills a new object, and its encoded arguments
 MOST_KEPT = 10_000  # characters of these, which the program keeps
+MOST_MADE = 3  # times for one call: an object that somebody else has made may end just before the call comes
 
 
 class Asked:
     """What a program asked for by name. A host that has forgotten the object makes it again, unless it began with much
-    data."""
+    data. So does one where the object has ended because it was idle."""
 
     __slots__ = ("type", "options", "fill", "begun")
 
     def __init__(self, type: str, options: Dict[str, Any], fill: Optional[Fill], begun: int) -> None:
         """@param begun: how many sessions the program had had when it last reached the object"""
-        if fill is not None and len(fill[1]) > MOST_KEPT:
+        if fill is not None and len(fill[1]) > MOST_KEPT and "ttl_idle" not in options:
             type, fill = "", None
         self.type, self.options, self.fill, self.begun = type, options, fill, begun
 
+    def ends_when_idle(self) -> bool:
+        """Whether the program expects the object to be gone now and then."""
+        return "ttl_idle" in self.options
+
     def can_make(self, line: Any, error: HoldfastError) -> bool:
-        """Whether the host has forgotten the object, which nobody has dropped, and the call has not run."""
+        """Whether the call has not run, and the object was idle, or nobody has dropped it and the host forgot it."""
+        if self.ends_when_idle():
+            return isinstance(error, NoSuchObject) or came_late(error) and not isinstance(error, Unknown)
         return bool(self.type) and isinstance(error, NoSuchObject) and line.session.begun > max(1, self.begun)
 
     def __reduce__(self) -> Tuple[Any, ...]:
@@ -96,14 +103,14 @@ class Proxy:
     def _call(self, op: str, *args: Any) -> Any:
         return self._send(op, encoded(args) if args else "")
 
-    def _send(self, op: str, arguments: str) -> Any:
+    def _send(self, op: str, arguments: str, tries: int = MOST_MADE) -> Any:
         rest = '","args":' + arguments + self._tail if arguments else '"' + self._tail
         try:
             result = self._line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         except (NoSuchObject, ObjectGone) as error:
-            if not self._made_again(op, error):
+            if not tries or not self._made_again(op, error):
                 raise
-            return self._line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
+            return self._send(op, arguments, tries - 1)
         asked = self._asked
         if asked is not None:
             asked.begun = self._line.session.begun

@@ -50,6 +50,70 @@ class NamesTest(unittest.TestCase):
         jobs.drop()
         self.assertRaises(holdfast.NoSuchObject, jobs.get)
 
+    def test_an_object_is_found_without_its_options(self):
+        for kind, options in (("Topic", (5, 100)), ("Semaphore", (3,)), ("BoundedSemaphore", (3,)), ("Counter", (7,)),
+                              ("Latch", (2,)), ("Limiter", (5, 60)), ("Barrier", (2, None, 9)), ("Value", ("d", 1.5)),
+                              ("Array", ("i", [1]))):
+            with self.subTest(kind):
+                make = getattr(self.m.named(fresh(kind)), kind)
+                made = make(*options).describe()
+                self.assertEqual(made["incarnation"], make().describe()["incarnation"])
+                self.assertEqual(made["options"], make(options[0]).describe()["options"])
+                self.assertRaises(holdfast.WrongType, make, "b" if isinstance(options[0], str) else 1)
+
+    def test_options_change_in_place_and_times_are_seconds(self):
+        name = fresh("mails")
+        mails = self.m.named(name).Limiter(1, per=3600)
+        mails.acquire()
+        self.assertEqual({"limit": 3, "per_ms": 7_200_000}, mails.change_options(limit=3, per=7200))
+        self.assertEqual(2, self.m.named(name).Limiter(1, per=3600).available())
+        self.assertEqual(4, mails.change_options({"limit": 4})["limit"])
+
+    def expire(self, name):
+        """Lets an object end as if it had been idle."""
+        self.m.find(name).expire_after(0.001, idle=True)
+        with self.assertRaises(holdfast.NoSuchObject):
+            while True:
+                self.m.find(name)
+
+    def test_an_object_that_ended_when_idle_is_made_again_by_the_next_call(self):
+        name = fresh("visitor")
+        seen = self.m.named(name, idle_ttl=3600).list(["start"])
+        seen.append("a")
+        self.assertLessEqual({"ttl_ms": 3_600_000, "ttl_idle": True}.items(), seen.describe().items())
+        self.expire(name)
+        self.assertEqual((["start"], 3_600_000), (seen.copy(), seen.describe()["ttl_ms"]))
+        self.expire(name)
+        with self.m.pipeline() as later:
+            later(seen).append("b")
+        self.assertEqual(["start", "b"], seen.copy())
+        self.expire(name)
+        with self.m.batch() as together:
+            together(seen).append("c")
+        self.assertEqual(["start", "c"], seen.copy())
+
+    def test_so_it_is_with_asyncio(self):
+        async def use():
+            async with aio.Manager(HOST, KEY) as m:
+                name = fresh("visitor")
+                hits = m.named(name, idle_ttl=3600).Counter()
+                self.assertEqual(1, await hits.add())
+                self.expire(name)
+                self.assertEqual(1, await hits.add())
+                self.expire(name)
+                async with m.pipeline() as later:
+                    count = later(await hits).add()
+                self.assertEqual(1, await count)
+        asyncio.run(use())
+
+    def test_an_object_with_a_fixed_time_to_live_is_not_made_again(self):
+        name = fresh("offer")
+        offer = self.m.named(name, ttl=3600).Counter()
+        self.assertFalse(offer.describe()["ttl_idle"])
+        self.expire(name)
+        self.assertRaises(holdfast.NoSuchObject, offer.get)
+        self.assertRaises(TypeError, self.m.named, name, ttl=1, idle_ttl=1)
+
     def test_a_watch_says_that_it_goes_on_at_another_object(self):
         name = fresh("hits")
         hits = self.m.named(name).Counter()

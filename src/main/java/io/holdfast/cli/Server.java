@@ -20,6 +20,10 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.ReplayProgress;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.object.HandoffBatch;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
@@ -288,10 +292,28 @@ final class Server {
     if (!declaration.isOneObject()) {
       return Future.succeededFuture();
     }
-    return host.create(type, declaration.name(), declaration.options()).<Void>mapEmpty()
+    return host.create(type, declaration.name(), declaration.options())
+        .onSuccess(made -> tellChangedOptions(declaration)).<Void>mapEmpty()
         .recover(failure -> Future.failedFuture(failure instanceof HoldfastException.Failed thrown
             ? declaration.refused("its constructor failed: " + thrown.type() + ": " + thrown.getMessage())
             : failure instanceof HoldfastException refused ? declaration.refused(refused.getMessage()) : failure));
+  }
+
+  /** What was changed in place stays. Whoever reads the declaration would not expect that. */
+  private void tellChangedOptions(Declaration declaration) {
+    if (declaration.options().entries().isEmpty()) {
+      return;
+    }
+    PromisedCall describe = new PromisedCall(CallTarget.of(declaration.name()), "describe", Arguments.none(),
+        Caller.anonymous());
+    host.router().call(describe);
+    describe.answer().map(described -> (DictValue) ((DictValue) described).get("options")).onSuccess(present ->
+        declaration.options().entries().forEach((option, declared) -> {
+          if (!declared.equals(present.entries().getOrDefault(option, declared))) {
+            LoggerFactory.getLogger(Server.class).warn("'{}' keeps its changed option {}: {}, not {} as declared. "
+                + "Update the declaration", declaration.name(), option, present.entries().get(option), declared);
+          }
+        }));
   }
 
   /** Before the host has started, so that it can say how far it is. */

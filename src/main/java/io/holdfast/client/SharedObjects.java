@@ -19,6 +19,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
+import io.holdfast.types.TypeOptions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -29,6 +30,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -188,6 +190,23 @@ public final class SharedObjects implements ProxiesWithOptions {
   @Override
   public <T> T object(Class<T> declaration, String name, DictValue options, Type... valueTypes) {
     return create(declaration, Optional.of(given(name)), options, valueTypes);
+  }
+
+  /**
+   * Returns proxies whose objects end when nobody has used them for this time, such as one for each visitor: {@code
+   * objects.withIdleTtl(ttl).dict("cart-" + visitor)}. The next call makes the object again. An object that exists
+   * keeps the time that it has.
+   */
+  public ProxiesWithOptions withIdleTtl(Duration ttl) {
+    DictValue idle = DictValue.of("ttl_ms", millis(ttl), "ttl_idle", true);
+    return new ProxiesWithOptions() {
+      @Override
+      public <T> T object(Class<T> declaration, String name, DictValue options, Type... valueTypes) {
+        Map<Value, Value> all = new LinkedHashMap<>(options.entries());
+        all.putAll(idle.entries());
+        return SharedObjects.this.object(declaration, name, new DictValue(all), valueTypes);
+      }
+    };
   }
 
   /**
@@ -460,6 +479,22 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** Removes the expiry of an object. Returns true if one was set. */
   public Future<Boolean> neverExpire(String object) {
     return call(object, "never_expire").map(Value::truth);
+  }
+
+  /**
+   * Changes those options of an object that are set here, all or none: {@code objects.changeOptions("mails", new
+   * LimiterOptions().setLimit(50))}. The object keeps what it has. Fails with {@code BadArguments} for an option that
+   * cannot change.
+   *
+   * @return all its options
+   */
+  public Future<DictValue> changeOptions(String object, TypeOptions<?> options) {
+    return changeOptions(object, options.toValue());
+  }
+
+  /** As {@link #changeOptions(String, TypeOptions)}, with options by their names on the wire. */
+  public Future<DictValue> changeOptions(String object, DictValue options) {
+    return call(object, "change_options", options).map(DictValue.class::cast);
   }
 
   // ---------------------------------------------------------------- watching

@@ -174,8 +174,8 @@ final class AccessFilter {
 
   /** Null when this node does not know the operation. */
   private static OperationModel declared(TypeModel model, String operation) {
-    OperationModel ofEveryObject = ObjectOperations.MODEL.find(operation);
-    return ofEveryObject != null || model == null ? ofEveryObject : model.find(operation);
+    OperationModel own = model == null ? null : model.find(operation);
+    return own != null ? own : ObjectOperations.MODEL.find(operation);
   }
 
   /** What a permission for this argument alone says. The operation by itself unless its first argument is text. */

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.object.Expiry;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
+import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -18,7 +19,7 @@ import java.util.Optional;
  *
  * @param given all options, as they are forwarded to another node
  * @param own the options of the type
- * @param ttlMs the time to live of a new object in milliseconds, or {@link #FOR_EVER}
+ * @param ttlMs the time to live of a new object in milliseconds, or {@link #FOR_EVER}, also if it ends when idle
  * @param durable whether the object must survive a restart; empty if the caller did not say
  */
 record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional<Boolean> durable) {
@@ -26,6 +27,7 @@ record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional<Boolea
 
   private static final StringValue DURABILITY = new StringValue("durability");
   private static final StringValue TTL = new StringValue("ttl_ms");
+  private static final StringValue IDLE = new StringValue("ttl_idle");
 
   /**
    * @param type the name of the type, for messages
@@ -44,12 +46,21 @@ record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional<Boolea
       }
       ttlMs = Expiry.checked(whole.value(), false).ttlMs();
     }
-    return new CreateOptions(given, new DictValue(own), ttlMs, durable(type, durability));
+    Value idle = own.remove(IDLE);
+    if (idle != null && !(idle instanceof BoolValue) || isIdle(given) && ttlMs == FOR_EVER) {
+      throw new BadArguments("the option 'ttl_idle' is true or false, and true needs 'ttl_ms', the idle time");
+    }
+    return new CreateOptions(given, new DictValue(own), isIdle(given) ? FOR_EVER : ttlMs, durable(type, durability));
   }
 
-  /** The options of a new object, with the user who asks for it. */
+  private static boolean isIdle(DictValue given) {
+    return given.entries().get(IDLE) instanceof BoolValue idle && idle.truth();
+  }
+
+  /** The options of a new object, with the user who asks for it, and its idle time. */
   DictValue withCreator(DictValue complete) {
-    return HostNotes.with(complete, HostNotes.CREATOR, given.entries().get(HostNotes.CREATOR));
+    return HostNotes.with(HostNotes.with(complete, HostNotes.CREATOR, given.entries().get(HostNotes.CREATOR)),
+        HostNotes.IDLE_TTL, isIdle(given) ? given.entries().get(TTL) : null);
   }
 
   private static Optional<Boolean> durable(String type, Value said) {

@@ -194,7 +194,7 @@ final class HostService implements HostOperations {
         throw HostedActors.isReserved(name.get());
       } else if (isReserved || isFree && known == null && actors.classes().model(type) != null) {
         return Future.succeededFuture(HostedActors.created(type, name, CreateOptions.of(type, options).own()));
-      } else if (known == null) {
+      } else if (known == null || !isFree && known.lacksOptions(options)) { // only a new object needs them
         CreateOptions wanted = CreateOptions.of(type, options);
         return retry(TRIES, () -> ofOtherType(type, name, wanted));
       }

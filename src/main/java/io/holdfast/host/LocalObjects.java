@@ -10,6 +10,7 @@ import io.holdfast.host.RestoredObject.Loaded;
 import io.holdfast.journal.JournalRecord.Dropped;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.model.Names;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
@@ -178,6 +179,7 @@ final class LocalObjects {
       Supplier<SharedObject<?>> factory, EventLoop loop) {
     ObjectVerticle verticle;
     try {
+      HostNotes.requireReadable(options, (entry.lasts ? shared.journal() : shared.forgetting()).protocol());
       verticle = new ObjectVerticle(entry.name, shared.journal().newNumber(), type, options, factory.get(),
           entry.lasts, shared).on(loop);
     } catch (HoldfastException refused) {

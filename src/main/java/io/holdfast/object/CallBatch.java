@@ -136,7 +136,7 @@ final class CallBatch {
   }
 
   private BatchStep step(BatchCall call, boolean passedOn) {
-    if (ObjectOperations.MODEL.find(call.op()) != null) {
+    if (ObjectOperations.MODEL.find(call.op()) != null && live.type.model().find(call.op()) == null) {
       throw new BadArguments("a batch takes operations of the object's type only; call this one alone");
     }
     OperationModel operation = live.type.model().operation(call.op());

@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.JournalRecord.Made;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
@@ -15,6 +16,12 @@ public final class HostNotes {
   public static final StringValue CREATOR = new StringValue("$creator");
   /** Of a {@link StandIn}: where its object lives. */
   public static final StringValue PLACE = new StringValue("$place");
+  /**
+   * The object ends when it has been idle for so many milliseconds. Its first turn makes a fact of this. As a note it
+   * is in the record of the creation, so no crash can leave the object without an end.
+   */
+  public static final StringValue IDLE_TTL = new StringValue("$idle_ttl_ms");
+  private static final int PROTOCOL_OF_IDLE_TTL = 3;
 
   private HostNotes() {
   }
@@ -39,10 +46,18 @@ public final class HostNotes {
     return object.options().entries().containsKey(PLACE);
   }
 
+  /** @throws Unavailable if hosts that read this protocol do not know one of the notes */
+  public static void requireReadable(DictValue options, int protocol) {
+    if (protocol < PROTOCOL_OF_IDLE_TTL && options.entries().containsKey(IDLE_TTL)) {
+      throw LiveObject.needsLaterVersion();
+    }
+  }
+
   static DictValue without(DictValue options) {
     Map<Value, Value> own = new LinkedHashMap<>(options.entries());
     own.remove(CREATOR);
     own.remove(PLACE);
+    own.remove(IDLE_TTL);
     return new DictValue(own);
   }
 }

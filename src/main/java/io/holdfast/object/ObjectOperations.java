@@ -51,8 +51,8 @@ public interface ObjectOperations {
   Future<Boolean> putBack(long call);
 
   @Operation("Drops the object after ttl_ms milliseconds, from 1 ms to ten years. Calling this again restarts the "
-      + "time. With idle=true every call of one of its type's operations restarts it too, and the object stays as long "
-      + "as callers wait in it. The full time also starts again when the host restarts.")
+      + "time. With idle=true every batch and call of its type's operations restarts it too, and the object stays "
+      + "as long as callers wait in it. The full time also starts again when the host restarts.")
   Future<Void> expireAfter(long ttlMs, @Default("false") boolean idle);
 
   @Operation("Removes the expiry. Returns true if one was set.")

@@ -53,6 +53,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** The place of an object that nobody uses. */
   static final int NOT_IN_USE = -1;
 
+  private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final String CANCEL = "cancel"; // not kept: a repeat finds nothing to cancel
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
@@ -104,6 +105,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       }
       object.serves = true;
       expiry.resume();
+      if (turn.factNumber() == 0 && options().entries().get(HostNotes.IDLE_TTL) instanceof IntValue ttl) {
+        expiry.commit(new ExpirySet(ttl.value(), true));
+      }
       object.begins();
       sessions.enlistAll().forEach(ended -> endSession(ended, 0));
     });
@@ -244,12 +248,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Null for {@link #RECEIVED}. */
   private OperationModel operationOf(Call call) {
     if (call instanceof JoinCall) {
+      expiry.used();
       return JoinCall.MODEL;
     }
     OperationModel own = live.type.model().find(call.operation());
     if (own != null) {
       expiry.used();
       return own;
+    } else if (call.operation().equals(BATCH)) {
+      expiry.used();
     }
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
     return common != null || call.operation().equals(RECEIVED) ? common
@@ -636,9 +643,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** The end is a fact, the last one, and nobody hears of it before it is kept. */
   private void expire() {
+    boolean wasIdle = live.common.expiry().idle();
     turn.commitCommon(new Expired());
     turn.close();
-    leave("has expired");
+    // Nobody waits in an idle object. Clients know by these words that a call came late, and make the object again.
+    leave(wasIdle ? "has expired while it was idle: '" + live.name + "' is gone" : "has expired");
   }
 
   /** Ends the object, which frees its name. @param why as in "the object … was lost" */

@@ -213,6 +213,12 @@ public final class ObjectType {
     return options.complete(given);
   }
 
+  /** Returns true if an option that every new object needs is not among these. */
+  @ApiStatus.Internal
+  public boolean lacksOptions(DictValue given) {
+    return options().stream().anyMatch(option -> option.absent() == null && given.get(option.name()) == null);
+  }
+
   /** Makes a new object, with the options that {@link #completeOptions} returned. */
   public SharedObject<?> create(DictValue completeOptions) {
     Object made;

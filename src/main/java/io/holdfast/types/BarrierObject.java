@@ -2,8 +2,10 @@ package io.holdfast.types;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.Call;
 import io.holdfast.model.Wait;
+import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Use;
 import io.holdfast.value.Value;
@@ -81,8 +83,8 @@ final class BarrierObject extends BuiltInObject<BarrierObject.BarrierFact> imple
   private static final int MOST_PASSED = 10_000;
   private static final long NEVER = -1;
 
-  private final int parties;
-  private final Wait timeout;
+  private int parties;
+  private Wait timeout;
 
   private List<Arrived> places = new ArrayList<>(2); // of this generation, by index
   private Map<Arrived, Integer> passed = Map.of(); // the oldest first; never changed, only replaced
@@ -93,7 +95,7 @@ final class BarrierObject extends BuiltInObject<BarrierObject.BarrierFact> imple
   private BitSet attended = new BitSet(); // the places of this generation whose calls are parked here: not a fact
   private final WaitLine waiting = openWhile(() -> false).forAll(); // each caller has a condition of its own
 
-  BarrierObject(int parties, Wait timeoutMs) {
+  BarrierObject(@Changeable int parties, @Changeable Wait timeoutMs) {
     if (parties < 1) {
       throw new Failed("ValueError", "parties must be > 0");
     }
@@ -102,6 +104,21 @@ final class BarrierObject extends BuiltInObject<BarrierObject.BarrierFact> imple
     }
     this.parties = parties;
     this.timeout = timeoutMs;
+  }
+
+  @Override
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+    if (((BarrierObject) changed).parties != parties && !places.isEmpty()) {
+      throw new BadArguments("'parties' cannot change while " + places.size() + " of them wait; change it when they "
+          + "have gone on, or reset the barrier first");
+    }
+  }
+
+  /** Those who wait keep their timeouts. */
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    parties = ((BarrierObject) changed).parties;
+    timeout = ((BarrierObject) changed).timeout;
   }
 
   // ---------------------------------------------------------------- wait

@@ -20,6 +20,26 @@ public interface BuiltInProxies {
    */
   <T> T object(Class<T> declaration, String name, DictValue options, Type... valueTypes);
 
+  /** The barrier that has this name. It must exist, with any options. */
+  default SharedBarrier barrier(String name) {
+    return barrier(name, DictValue.of());
+  }
+
+  /** The array that has this name. It must exist, with any typecode. */
+  default SharedArray array(String name) {
+    return object(SharedArray.class, name, DictValue.of());
+  }
+
+  /** The limiter that has this name. It must exist, with any options. */
+  default SharedLimiter limiter(String name) {
+    return object(SharedLimiter.class, name, DictValue.of());
+  }
+
+  /** A latch; a new one opens when it was counted down once. */
+  default SharedLatch latch(String name) {
+    return object(SharedLatch.class, name, DictValue.of());
+  }
+
   /** A barrier for this many parties, without a timeout. Each proxy is a party of its own. */
   default SharedBarrier barrier(String name, int parties) {
     return barrier(name, DictValue.of("parties", parties));

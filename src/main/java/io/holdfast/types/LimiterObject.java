@@ -2,12 +2,15 @@ package io.holdfast.types;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Who;
+import io.holdfast.types.Lifetimes.Lifetime;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -35,16 +38,16 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
   record Returned(long portion) implements LimiterFact {
   }
 
-  private final long limit;
-  private final long perMs;
-  private final long portionMs;
+  private long limit;
+  private long perMs;
+  private long portionMs;
   private final Lifetimes<Long> ends = keptLifetimes("portion", Long.class,
       over -> over.forEach(portion -> commit(new Returned(portion))));
   private final TreeMap<Long, Long> portions = new TreeMap<>(); // permits by number: the oldest first
   private long taken;
   private final WaitLine waiting = openWhile(() -> true); // each caller has a condition of its own
 
-  LimiterObject(long limit, @Default("1000") long perMs) {
+  LimiterObject(@Changeable long limit, @Changeable @Default("1000") long perMs) {
     if (limit < 1 || limit > HIGHEST_LIMIT) {
       throw new BadArguments("'limit' is 1 to " + HIGHEST_LIMIT + " permits, not " + limit);
     }
@@ -57,6 +60,7 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
     tellsUse();
   }
 
+  /** Negative if the limit was lowered below what is taken. */
   private long free() {
     return limit - taken;
   }
@@ -64,7 +68,10 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
   @Override
   public Future<Boolean> acquire(long permits, Wait wait) {
     requirePossible(permits);
-    return waiting.enterOr(wait, () -> free() >= permits, () -> false, () -> take(permits));
+    return waiting.enterOr(wait, () -> free() >= permits || permits > limit, () -> false, () -> {
+      requirePossible(permits); // the limit may have changed
+      return take(permits);
+    });
   }
 
   @Override
@@ -76,7 +83,7 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
 
   @Override
   public Future<Long> available() {
-    return Future.succeededFuture(free());
+    return Future.succeededFuture(Math.max(0, free()));
   }
 
   private void requirePossible(long permits) {
@@ -139,6 +146,22 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
     }
   }
 
+  /** The permits that are taken count as if the new window had been there when their portions began. */
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    LimiterObject next = (LimiterObject) changed;
+    limit = next.limit;
+    perMs = next.perMs;
+    portionMs = next.portionMs;
+    long lastsMs = perMs + portionMs;
+    for (Lifetime<Long> before : ends.all().toList()) {
+      Lifetime<Long> now = new Lifetime<>(before.key, lastsMs, before.number, before.firstMs, before.sinceMs,
+          before.sinceMs + lastsMs);
+      now.wallMs = before.wallMs;
+      ends.put(now);
+    }
+  }
+
   private void count(long now) {
     long before = taken;
     undos.add(() -> taken = before);
@@ -152,7 +175,7 @@ final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> imple
 
   @Override
   protected void describe(BiConsumer<String, Value> details) {
-    details.accept("available", Value.of(free()));
+    details.accept("available", Value.of(Math.max(0, free())));
     details.accept("limit", Value.of(limit));
     details.accept("per_ms", Value.of(perMs));
   }

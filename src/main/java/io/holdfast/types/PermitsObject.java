@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.model.Wait;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
@@ -40,10 +41,10 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
   record Became(long available) implements PermitsFact {
   }
 
-  private final long initial;
+  private long initial;
   private final boolean bounded;
   private final WaitLine waiting = openForHolders(() -> true); // each caller has a condition of its own
-  private long available;
+  private long available; // negative if more are held than a lowered value allows
 
   PermitsObject(long value, boolean owned, boolean bounded) {
     super("a semaphore", "any permit", owned);
@@ -79,10 +80,9 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
     requirePositive(permits);
     long arrivedMs = nowMs();
     Holder holder = requireHolder();
-    if (permits > initial) {
-      throw new BadArguments("the semaphore has " + initial + " permits in all, so nobody can acquire " + permits);
-    }
-    return waiting.enterOr(wait, () -> available >= permits, otherwise, () -> {
+    requirePossible(permits);
+    return waiting.enterOr(wait, () -> available >= permits || permits > initial, otherwise, () -> {
+      requirePossible(permits); // the value may have changed
       Hold before = holds.of(holder);
       if (before == null) {
         holds.requireRoom();
@@ -116,6 +116,12 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
     return DONE;
   }
 
+  private void requirePossible(long permits) {
+    if (permits > initial) {
+      throw new BadArguments("the semaphore has " + initial + " permits in all, so nobody can acquire " + permits);
+    }
+  }
+
   private static void requirePositive(long permits) {
     if (permits < 1) {
       throw new Failed("ValueError", "n must be one or more");
@@ -124,7 +130,7 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
 
   @Override
   public Future<Long> available() {
-    return Future.succeededFuture(available);
+    return Future.succeededFuture(Math.max(0, available));
   }
 
   @Override
@@ -167,6 +173,22 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
     }
   }
 
+  @Override
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+    long more = ((PermitsObject) changed).initial - initial;
+    if (more > 0 && available > Long.MAX_VALUE - more) {
+      throw new BadArguments(available + " + " + more + " permits do not fit 64 bits; choose a lower value");
+    }
+  }
+
+  /** Holders keep their permits. */
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    long next = ((PermitsObject) changed).initial;
+    available += next - initial;
+    initial = next;
+  }
+
   private void become(long permits) {
     long before = available;
     undos.add(() -> available = before);
@@ -184,7 +206,7 @@ abstract class PermitsObject extends HeldObject<PermitsObject.PermitsFact> imple
 
   @Override
   protected void describe(BiConsumer<String, Value> details) {
-    details.accept("available", Value.of(available));
+    details.accept("available", Value.of(Math.max(0, available)));
     if (owned) {
       details.accept("holders", Value.of(holds.size()));
     }

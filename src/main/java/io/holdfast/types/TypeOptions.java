@@ -29,6 +29,12 @@ public abstract class TypeOptions<O extends TypeOptions<O>> {
     return set("ttl_ms", ttl.toMillis());
   }
 
+  /** Lets the object end when nobody has used it for this time. The next call of a proxy makes it again. */
+  public final O setIdleTtl(Duration ttl) {
+    setTtl(ttl);
+    return set("ttl_idle", true);
+  }
+
   /** Sets whether the journal keeps the object; by default it does if the host has one and the object has a name. */
   public final O setDurable(boolean durable) {
     return set("durability", durable ? "journal" : "memory");

@@ -10,6 +10,7 @@ import io.holdfast.host.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -177,6 +178,29 @@ class JournalCommandTest {
     assertThat(done("inspect", "--limit", "1").out().get(0)).startsWith("entry ");
     assertThat(refused("inspect", "--limit", "0")).contains("--limit").contains("1 or more");
     assertThat(refused("inspect", "--from", "-1")).contains("--from").contains("0 or more");
+  }
+
+  @Test
+  void changedOptionsAndIdleTimesOutliveARestartAndAnExport() throws Exception {
+    DictValue first = DictValue.of("limit", 1, "ttl_ms", 3_600_000, "ttl_idle", true);
+    try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
+      for (String name : List.of("idle", "staying")) {
+        host.call("", "create", "limiter", name, first);
+        host.call(name, "change_options", DictValue.of("limit", 5));
+      }
+      host.call("staying", "never_expire");
+    }
+    done("export", "a.jsonl");
+    done("import", "--data", "imported", "a.jsonl");
+    for (String data : List.of("data", "imported")) {
+      try (KeptHost host = KeptHost.start(directory.resolve(data))) {
+        host.call("", "create", "limiter", "idle", first);
+        host.call("", "create", "limiter", "idle", DictValue.of("limit", 5));
+        assertThat(host.call("idle", "available")).isEqualTo(Value.of(5));
+        assertThat(((DictValue) host.call("idle", "describe")).get("ttl_idle")).isEqualTo(Value.of(true));
+        assertThat(host.call("staying", "never_expire")).isEqualTo(Value.of(false));
+      }
+    }
   }
 
   @Test

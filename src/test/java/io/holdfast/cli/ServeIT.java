@@ -297,6 +297,20 @@ class ServeIT {
 
   @LongTest
   @Test
+  void anOptionThatWasChangedInPlaceStaysWhenTheHostRestartsWithTheOldDeclaration() throws Exception {
+    String[] arguments = {"--bridge", "127.0.0.1:0", "--declare", "mails=limiter,limit=10"};
+    try (HoldfastProcess host = serve(arguments)) {
+      await(connect(host.awaitBridge(), madeKey()).changeOptions("mails", DictValue.of("limit", 50)));
+      host.kill().ended();
+    }
+    try (HoldfastProcess host = serve(arguments)) {
+      assertThat(await(connect(host.awaitBridge(), madeKey()).limiter("mails").available())).isEqualTo(50);
+      assertThat(host.awaitError("'mails' keeps")).contains("50, not 10");
+    }
+  }
+
+  @LongTest
+  @Test
   void classesOfTheUsersOwnAreDeployed() throws Exception {
     Path classes = directory.resolve("classes");
     SourceCode.compile(classes, "shop.Till", """

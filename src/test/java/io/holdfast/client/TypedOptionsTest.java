@@ -7,12 +7,16 @@ import io.holdfast.model.Wait;
 import io.holdfast.types.BarrierOptions;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.types.Delivery;
+import io.holdfast.types.LimiterOptions;
 import io.holdfast.types.QueueOptions;
+import io.holdfast.types.SharedLimiter;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +44,34 @@ class TypedOptionsTest {
         .isEqualTo(DictValue.of("maxsize", 0, "kind", "lifo", "max_deliveries", 2, "max_dead_letters", 1_000));
     assertThat(objects.barrier("one", new BarrierOptions().setParties(1).setTimeout(Duration.ofSeconds(9))).await()
         .await()).isZero();
+  }
+
+  @Test
+  void optionsChangeInPlaceAndAnObjectIsFoundWithoutThem() {
+    SharedObjects objects = SharedObjects.connect(vertx).await();
+    objects.limiter("mails", 1, Duration.ofHours(1)).acquire().await();
+    assertThat(objects.changeOptions("mails", new LimiterOptions().setLimit(3)).await())
+        .isEqualTo(DictValue.of("limit", 3, "per_ms", 3_600_000));
+    assertThat(objects.limiter("mails").available().await()).isEqualTo(2);
+  }
+
+  @Test
+  void theNextCallMakesAnObjectAgainThatHasEndedWhenIdle() {
+    SharedObjects objects = SharedObjects.connect(vertx).await();
+    for (SharedLimiter visitor : List.of(objects.withIdleTtl(Duration.ofHours(1)).limiter("ann", 1, 3_600_000),
+        objects.limiter("bob", new LimiterOptions().setLimit(1).setPer(Duration.ofHours(1))
+            .setIdleTtl(Duration.ofHours(1))))) {
+      visitor.acquire().await();
+      String name = objects.reference(visitor).await().name();
+      objects.call(name, "expire_after", 1, true).await();
+      boolean isThere;
+      do {
+        isThere = objects.host().find(name).map(true).otherwise(false).await();
+      } while (isThere);
+      assertThat(visitor.acquire().await()).isTrue();
+      assertThat(objects.describe(name).await().entries()).containsEntry(Value.of("ttl_idle"), Value.of(true))
+          .containsEntry(Value.of("ttl_ms"), Value.of(3_600_000));
+    }
   }
 
   @Test

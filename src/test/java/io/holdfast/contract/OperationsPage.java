@@ -103,10 +103,11 @@ final class OperationsPage {
       page.append("No options.\n\n");
       return;
     }
-    page.append("| option | takes | default |\n|---|---|---|\n");
+    page.append("| option | takes | default | `change_options` |\n|---|---|---|---|\n");
     for (ParameterModel option : options) {
       page.append("| ").append(code(option.name())).append(" | ").append(cell(option.expects())).append(" | ")
-          .append(option.absent() == null ? "required" : code(ValueJson.toText(option.absent()))).append(" |\n");
+          .append(option.absent() == null ? "required" : code(ValueJson.toText(option.absent())))
+          .append(option.isChangeable() ? " | changes it |\n" : " | |\n");
     }
     page.append("\n");
   }

@@ -66,6 +66,9 @@ final class TypesFile {
       if (model.absent() != null) {
         parameter.put("default", Json.decodeValue(ValueJson.toText(model.absent())));
       }
+      if (model.isChangeable()) {
+        parameter.put("changeable", true);
+      }
       parameters.add(parameter);
     }
     return parameters;

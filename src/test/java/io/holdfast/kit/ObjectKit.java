@@ -116,6 +116,11 @@ public final class ObjectKit implements AutoCloseable {
     return new ObjectKit(type, complete, type.create(complete), new ObjectLimits(), List.of(), INCARNATION);
   }
 
+  /** @param complete all options, and what a host notes among them */
+  public static ObjectKit withNotes(ObjectType type, DictValue complete) {
+    return new ObjectKit(type, complete, type.create(complete), new ObjectLimits(), List.of(), INCARNATION);
+  }
+
   public static ObjectKit of(ObjectType type, ObjectLimits limits, Object... options) {
     DictValue complete = type.completeOptions(DictValue.of(options));
     return new ObjectKit(type, complete, type.create(complete), limits, List.of(), INCARNATION);

@@ -9,6 +9,7 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.object.Replay;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +32,26 @@ class LimiterObjectTest {
 
   private Value call(String operation, Object... arguments) {
     return kit.callAnonymously(operation, arguments).result();
+  }
+
+  @Test
+  void permitsThatAreTakenCountForTheChangedWindowAlsoAfterARestart() {
+    call("acquire", 3);
+    kit.passTime(500);
+    call("change_options", DictValue.of("per_ms", 10_000));
+    kit.passTime(4_500);
+    kit.verify();
+    kit = kit.restarted();
+    kit.passTime(5_000);
+    assertThat(call("available")).isEqualTo(Value.of(0));
+    kit.passTime(101);
+    assertThat(call("acquire", 3)).isEqualTo(TRUE);
+
+    KitCall waiting = kit.callAnonymously("acquire");
+    kit.passTime(2_000);
+    call("change_options", DictValue.of("per_ms", 1_000));
+    kit.passTime(1);
+    assertThat(waiting.result()).isEqualTo(TRUE);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
 import io.holdfast.object.SharedObject;
@@ -58,9 +59,9 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   private static final int LONGEST_OFFER = 1 << 18;
   private static final int MOST_SHOWN = 9;
 
-  private final long mostBytes;
-  private final int mostWorkers;
-  private final long patienceMs;
+  private long mostBytes;
+  private int mostWorkers;
+  private long patienceMs;
   private final TaskBoard tasks;
   private final Workforce workers = new Workforce();
   private final Set<String> takers = new HashSet<>(); // sessions that have taken calls
@@ -71,8 +72,8 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   private record HandOut(WorkerThread thread, List<PendingTask> tasks, List<WorkerTask<Value>> news) {
   }
 
-  PoolObject(@Default("10000") int calls, @Default("268435456") long bytes, @Default("1000") int workers,
-      @Default("30000") long patienceMs) {
+  PoolObject(@Changeable @Default("10000") int calls, @Changeable @Default("268435456") long bytes,
+      @Changeable @Default("1000") int workers, @Changeable @Default("30000") long patienceMs) {
     this.patienceMs = inRange("patience_ms", patienceMs, LONGEST_PATIENCE_MS);
     mostBytes = inRange("bytes", bytes, MOST_BYTES);
     mostWorkers = (int) inRange("workers", workers, MOST_WORKERS);
@@ -238,7 +239,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     } else if (workers.find(worker) != null) {
       throw new BadArguments("a worker with this id is attached already; choose another id");
     } else if (workers.size() >= mostWorkers) {
-      throw new Unavailable("the pool has " + mostWorkers + " workers, its limit; end some, or create a pool with more "
+      throw new Unavailable("the pool has " + mostWorkers + " workers, its limit; end some, or raise its option "
           + "'workers'");
     }
     requireShort(functions, classes);
@@ -429,6 +430,22 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     } else if (fact instanceof WorkerLost lost) {
       workers.remove(workers.find(lost.worker()));
     }
+  }
+
+  /** The calls and workers that it has stay. */
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    PoolObject next = (PoolObject) changed;
+    mostBytes = next.mostBytes;
+    mostWorkers = next.mostWorkers;
+    patienceMs = next.patienceMs;
+    tasks.takeLimitsOf(next.tasks);
+  }
+
+  /** The timers of workers that have left were set by the earlier patience. */
+  @Override
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+    after(((PoolObject) changed).patienceMs, this::giveUpWaiting);
   }
 
   @Override

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 final class TaskBoard {
   private static final TreeMap<Long, PendingTask> NONE = new TreeMap<>();
 
-  private final int mostCalls;
-  private final long mostBytes;
+  private int mostCalls;
+  private long mostBytes;
   private final Map<Need, TreeMap<Long, PendingTask>> waiting = new LinkedHashMap<>(); // no map in it is empty
   private final Map<Long, PendingTask> taken = new HashMap<>();
   private int unanswered;
@@ -24,6 +24,11 @@ final class TaskBoard {
   TaskBoard(int mostCalls, long mostBytes) {
     this.mostCalls = mostCalls;
     this.mostBytes = mostBytes;
+  }
+
+  void takeLimitsOf(TaskBoard other) {
+    mostCalls = other.mostCalls;
+    mostBytes = other.mostBytes;
   }
 
   /** @throws Unavailable when there are too many calls now; {@link TooLarge} when there is never room for this one */

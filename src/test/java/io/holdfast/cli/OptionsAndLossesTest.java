@@ -1,0 +1,72 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.access.NamePattern;
+import io.holdfast.access.Permission;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.Host;
+import io.holdfast.types.SharedTopic;
+import io.holdfast.types.TopicOptions;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code options}, and what an operator sees of the things that objects drop. */
+@Timeout(60)
+class OptionsAndLossesTest {
+  @TempDir
+  private Path directory;
+  private AnasHost host;
+  private SharedObjects objects;
+  private SharedTopic<Integer> news;
+
+  @BeforeEach
+  void start() throws Exception {
+    host = new AnasHost(directory,
+        new Permission(List.of(new NamePattern("news")), List.of(), List.of("reads", "create", "publish")));
+    objects = host.connect("press");
+    news = objects.topic("news", Integer.class, new TopicOptions().setHistory(2));
+    news.subscribe("archive").await();
+  }
+
+  @AfterEach
+  void stop() {
+    host.close();
+  }
+
+  @Test
+  void optionsShowsAndChangesThem() throws Exception {
+    assertThat(host.run("options", "news").out()).containsExactly("history=2", "history_bytes=16777216");
+    assertThat(host.run("options", "--json", "news", "history=5").out())
+        .containsExactly("{\"history\":5,\"history_bytes\":16777216}");
+    assertThat(host.run("options", "news", "history=0").toString()).contains("'history' is 1 to");
+    assertThat(host.run("options", "news", "history").toString()).contains("such as limit=50");
+  }
+
+  @Test
+  void aChangeNeedsItsOwnPermission() throws Exception {
+    assertThat(host.runAsAna("options", "news", "history=5").toString()).contains("may not call 'change_options'");
+    assertThat(host.runAsAna("options", "news").out()).contains("history=2");
+  }
+
+  @Test
+  void whatIsDroppedShowsInTopAndInAMetricAlsoWhenItsObjectIsGone() throws Exception {
+    MeterRegistry metrics = new SimpleMeterRegistry();
+    Host.of(host.vertx()).orElseThrow().metrics().bindTo(metrics);
+    news.publishMany(List.of(1, 2, 3, 4, 5)).await();
+    objects.drop("news").await();
+
+    assertThat(host.run("top", "--once").out())
+        .anyMatch(line -> line.matches("DROPPED \\d+ s ago: news: Dropped unread messages: 3\\. .*'archive'.*"))
+        .anyMatch(line -> line.matches("news +topic +dropped unread messages +3 +\\d+ s ago"));
+    assertThat(metrics.get("holdfast.losses").tags("type", "topic", "outcome", "dropped", "what", "unread messages")
+        .functionCounter().count()).isEqualTo(3);
+  }
+}
