@@ -158,13 +158,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- Only for the cron expressions of schedules -->
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
-      <version>9.2.1</version>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <!-- marks what is not the API -->
       <groupId>org.jetbrains</groupId>
       <artifactId>annotations</artifactId>

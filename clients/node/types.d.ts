@@ -1239,31 +1239,35 @@ export interface SharedRwlock extends SharedObject, ReadersAndWriter {
  * can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
  * "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is
  * one call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its
- * object. A job never runs twice at the same time. A call that has no answer after a minute fails. Times are those
- * of the host's clock.
+ * object. A job never runs twice at the same time, even if it is planned anew meanwhile. A call fails if it has no
+ * answer within the time limit of its job, which is a minute unless you give one. If the object exists and has no
+ * such operation, or that takes other arguments, the job is refused. Times are those of the host's clock.
  */
 export interface SharedSchedule extends SharedObject {
   /**
    * Makes the call once, delay_ms from now, at most 10 years. Returns false and changes nothing if a job with this
-   * name waits to make the same call once. Otherwise as at.
+   * name waits to make the same call once. If that job runs now, the new one runs after it. Otherwise as at.
    */
-  after(name: string, delayMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+  after(name: string, delayMs: Integer, call: { object: string; op: string; args: unknown }, timeLimitMs?: Integer |
+      null): Promise<boolean>;
 
   /**
    * Makes the call once, at a time in milliseconds since 1970; at once if that has passed. The job is forgotten
    * when it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns
    * false and changes nothing if the same job waits already; another job with this name is replaced.
    */
-  at(name: string, timeMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+  at(name: string, timeMs: Integer, call: { object: string; op: string; args: unknown }, timeLimitMs?: Integer |
+      null): Promise<boolean>;
 
   /**
    * Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
-   * month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
-   * runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as
-   * if the clocks had not changed. Otherwise as every.
+   * month, day of the week. If both kinds of days are given, a day of either counts. Also takes the forms of
+   * node-cron and Quartz, with the second first, and names such as @daily. The zone is one such as Europe/Berlin.
+   * If a change of the clocks skips a time, the job runs when they change; a time that comes twice counts once.
+   * But if the hour begins with *, the job goes on as if the clocks had not changed. Otherwise as every.
    */
   cron(name: string, expression: string, call: { object: string; op: string; args: unknown }, zone?: string,
-      missed?: 'once' | 'all' | 'skip'): Promise<boolean>;
+      missed?: 'once' | 'all' | 'skip', timeLimitMs?: Integer | null): Promise<boolean>;
 
   /**
    * Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed, the
@@ -1271,26 +1275,39 @@ export interface SharedSchedule extends SharedObject {
    * Returns false and changes nothing if the same job exists already; another job with this name is replaced.
    */
   every(name: string, everyMs: Integer, call: { object: string; op: string; args: unknown }, missed?: 'once' | 'all'
-      | 'skip'): Promise<boolean>;
+      | 'skip', timeLimitMs?: Integer | null): Promise<boolean>;
 
   /**
    * Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
-   * it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
-   * name.
+   * it has run, the error of the last run if that failed, whether it is paused, and its time limit. Fails with
+   * KeyError if there is no job with this name.
    */
   job(name: string): Promise<{ name: string; call: { object: string; op: string; args: any }; when: string; next_ms:
-      number | null; running: boolean; runs: number; last_ms: number | null; error: string | null }>;
+      number | null; running: boolean; runs: number; last_ms: number | null; error: string | null; paused: boolean;
+      time_limit_ms: number }>;
 
   /**
    * Returns the jobs whose names come after the given one, sorted by name. Returns at most 10,000, and fewer if
    * they are large: go on after the last name.
    */
   jobs(after?: string, most?: Integer): Promise<({ name: string; call: { object: string; op: string; args: any };
-      when: string; next_ms: number | null; running: boolean; runs: number; last_ms: number | null; error: string | null
-      })[]>;
+      when: string; next_ms: number | null; running: boolean; runs: number; last_ms: number | null; error: string |
+      null; paused: boolean; time_limit_ms: number })[]>;
+
+  /**
+   * Pauses a job: it does not run until it is resumed, even if it is planned anew. A call that it makes now goes
+   * on. Returns false if it is paused already. Fails with KeyError if there is no job with this name.
+   */
+  pause(name: string): Promise<boolean>;
 
   /** Removes a job. A call that it makes now goes on. Returns false if there is no job with this name. */
   remove(name: string): Promise<boolean>;
+
+  /**
+   * Lets a paused job run again. Runs whose time has passed meanwhile count as missed. Returns false if it is not
+   * paused. Fails with KeyError if there is no job with this name.
+   */
+  resume(name: string): Promise<boolean>;
 
   /** Returns the number of jobs. */
   size(): Promise<number>;

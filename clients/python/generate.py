@@ -26,7 +26,7 @@ SHAPES = {  # the dicts that operations return
     ("id", "item", "state", "key", "group", "count", "left_ms", "error"): "QueuedJob",
     ("acquired", "retry_after_ms"): "Attempt",
     ("object", "op", "args"): "ObjectCall",
-    ("name", "call", "when", "next_ms", "running", "runs", "last_ms", "error"): "ScheduledJob",
+    ("name", "call", "when", "next_ms", "running", "runs", "last_ms", "error", "paused", "time_limit_ms"): "ScheduledJob",
     ("first", "messages", "next"): "Messages",
     ("oldest", "next"): "MessageRange",
     ("name", "type", "incarnation", "created"): "Created",

@@ -1732,38 +1732,41 @@ class ScheduleOperations(ObjectOperations):
     can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
     "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is one
     call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its object. A job
-    never runs twice at the same time. A call that has no answer after a minute fails. Times are those of the host's
-    clock."""
+    never runs twice at the same time, even if it is planned anew meanwhile. A call fails if it has no answer within the
+    time limit of its job, which is a minute unless you give one. If the object exists and has no such operation, or
+    that takes other arguments, the job is refused. Times are those of the host's clock."""
 
-    def after(self, name: str, delay: float, call: ObjectCall) -> Answer[bool]:
+    def after(self, name: str, delay: float, call: ObjectCall, time_limit: Optional[float] = None) -> Answer[bool]:
         """Makes the call once, delay from now, at most 10 years. Returns false and changes nothing if a job with this
-        name waits to make the same call once. Otherwise as at."""
-        return self._call("after", name, in_ms(delay), call)
+        name waits to make the same call once. If that job runs now, the new one runs after it. Otherwise as at."""
+        return self._call("after", name, in_ms(delay), call, in_ms(time_limit))
 
-    def at(self, name: str, time: float, call: ObjectCall) -> Answer[bool]:
+    def at(self, name: str, time: float, call: ObjectCall, time_limit: Optional[float] = None) -> Answer[bool]:
         """Makes the call once, at a time in seconds since 1970; at once if that has passed. The job is forgotten when
         it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns false and
         changes nothing if the same job waits already; another job with this name is replaced."""
-        return self._call("at", name, in_ms(time), call)
+        return self._call("at", name, in_ms(time), call, in_ms(time_limit))
 
     def cron(self, name: str, expression: str, call: ObjectCall, zone: str = 'UTC', missed: str =
-             'once') -> Answer[bool]:
+             'once', time_limit: Optional[float] = None) -> Answer[bool]:
         """Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
-        month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
-        runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as if
-        the clocks had not changed. Otherwise as every."""
-        return self._call("cron", name, expression, call, zone, missed)
+        month, day of the week. If both kinds of days are given, a day of either counts. Also takes the forms of node-
+        cron and Quartz, with the second first, and names such as @daily. The zone is one such as Europe/Berlin. If a
+        change of the clocks skips a time, the job runs when they change; a time that comes twice counts once. But if
+        the hour begins with *, the job goes on as if the clocks had not changed. Otherwise as every."""
+        return self._call("cron", name, expression, call, zone, missed, in_ms(time_limit))
 
-    def every(self, name: str, every: float, call: ObjectCall, missed: str = 'once') -> Answer[bool]:
+    def every(self, name: str, every: float, call: ObjectCall, missed: str = 'once', time_limit:
+              Optional[float] = None) -> Answer[bool]:
         """Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed,
         the job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
         Returns false and changes nothing if the same job exists already; another job with this name is replaced."""
-        return self._call("every", name, in_ms(every), call, missed)
+        return self._call("every", name, in_ms(every), call, missed, in_ms(time_limit))
 
     def job(self, name: str) -> Answer[ScheduledJob]:
         """Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
-        it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
-        name."""
+        it has run, the error of the last run if that failed, whether it is paused, and its time limit. Fails with
+        KeyError if there is no job with this name."""
         return self._call("job", name)
 
     def jobs(self, after: str = '', most: int = 100) -> Answer[List[ScheduledJob]]:
@@ -1771,9 +1774,19 @@ class ScheduleOperations(ObjectOperations):
         they are large: go on after the last name."""
         return self._call("jobs", after, most)
 
+    def pause(self, name: str) -> Answer[bool]:
+        """Pauses a job: it does not run until it is resumed, even if it is planned anew. A call that it makes now goes
+        on. Returns false if it is paused already. Fails with KeyError if there is no job with this name."""
+        return self._call("pause", name)
+
     def remove(self, name: str) -> Answer[bool]:
         """Removes a job. A call that it makes now goes on. Returns false if there is no job with this name."""
         return self._call("remove", name)
+
+    def resume(self, name: str) -> Answer[bool]:
+        """Lets a paused job run again. Runs whose time has passed meanwhile count as missed. Returns false if it is not
+        paused. Fails with KeyError if there is no job with this name."""
+        return self._call("resume", name)
 
     def size(self) -> Answer[int]:
         """Returns the number of jobs."""

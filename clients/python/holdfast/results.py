@@ -96,3 +96,5 @@ class ScheduledJob(TypedDict):
     runs: int
     last_ms: Optional[int]
     error: Optional[str]
+    paused: bool
+    time_limit_ms: int

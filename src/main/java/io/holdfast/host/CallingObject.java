@@ -3,6 +3,7 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
 import io.vertx.core.Future;
@@ -59,6 +60,11 @@ final class CallingObject implements ObjectClient, Session.Attachment {
     if (known != null) {
       sessions.detach(known, this);
     }
+  }
+
+  @Override
+  public TypeModel typeOf(String name) {
+    return router.typeOf(name);
   }
 
   @Override

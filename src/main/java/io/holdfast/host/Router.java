@@ -7,12 +7,14 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.value.DictValue;
@@ -264,6 +266,14 @@ public final class Router {
         directory.decides() && directory.placeOf(name).isEmpty() ? notFound(other, LoneDirectory.noSuchObject(name))
             : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
                 + "', so they cannot be in one batch; make both durable, or call them one by one")));
+  }
+
+  /** The type of the object or actor with this name; null if it is not known here. */
+  TypeModel typeOf(String name) {
+    LocalObject entry = objects.entry(name);
+    ObjectVerticle object = entry == null ? null : entry.verticle;
+    String actor = entry == null ? ActorNames.type(name) : null;
+    return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
   }
 
   /** Starts to accept calls, after the journal was read. */

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -201,6 +202,15 @@ public final class OperationModel {
     return parameters.bind(arguments);
   }
 
+  /** @throws BadArguments if {@link #run} would. What is passed on to another process may have any arguments */
+  public void check(Arguments arguments) {
+    if (former != null && !parameters.have(arguments)) {
+      former.check(arguments);
+    } else if (method != null) {
+      bind(arguments);
+    }
+  }
+
   /**
    * Runs the method and returns its result, which may be a Future. Throws what the method throws.
    *
@@ -268,8 +278,13 @@ public final class OperationModel {
     if (objects == null || objects.length == 0) {
       return Arguments.none();
     }
-    Value[] values = new Value[objects.length];
     List<ParameterModel> models = parameters.models();
+    int count = objects.length;
+    while (count > 0 && objects[count - 1] instanceof Optional<?> last && last.isEmpty()
+        && models.get(count - 1).absent() == Value.none()) {
+      count--; // so a host of an earlier version, which lacks the parameter, takes the call
+    }
+    Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {
       values[i] = models.get(i).conversion().toValue(objects[i]);
     }

@@ -1,6 +1,14 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.Names;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -19,6 +27,29 @@ public interface ObjectClient {
    *     error if it is worth trying again
    */
   Future<String> connect(String session);
+
+  /** The type of the object or actor with this name; null if this host does not know it now. */
+  TypeModel typeOf(String name);
+
+  /**
+   * Checks a call that is to be made later, as far as that is possible now: its object need not exist yet.
+   *
+   * @throws BadArguments if it would fail, whatever the state of its object
+   */
+  default void requireFit(ObjectCall call) {
+    Arguments arguments = Arguments.of(call.args());
+    TypeModel type = typeOf(call.object());
+    try {
+      if (type != null && !call.op().equals(JointTurn.OPERATION)) {
+        OperationModel common = type.find(call.op()) == null ? ObjectOperations.MODEL.find(call.op()) : null;
+        (common == null ? type.operation(call.op()) : common).check(arguments);
+      } else if (!Names.isAnonymous(call.object()) && ActorNames.type(call.object()) == null) {
+        Names.requireValid(call.object());
+      }
+    } catch (BadArguments | NoSuchOperation slip) {
+      throw new BadArguments("'call' cannot be made: " + slip.getMessage());
+    }
+  }
 
   /** Sends the call as any client's. Its answer may come on any thread. */
   void call(Call call);

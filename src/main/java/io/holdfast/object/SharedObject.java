@@ -8,6 +8,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.ClientId;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
@@ -351,6 +352,18 @@ public abstract class SharedObject<F> {
   protected final void connect(String session, Consumer<AsyncResult<String>> connected) {
     ObjectEnvironment host = turn.live().host;
     host.client().connect(session).onComplete(done -> host.run(() -> turn.next(() -> connected.accept(done))));
+  }
+
+  /** As {@link ObjectClient#requireFit}. */
+  @ApiStatus.Internal
+  protected final void requireFit(ObjectCall call) {
+    turn.live().host.client().requireFit(call);
+  }
+
+  /** Refuses the operation now if it could not commit this fact later. */
+  @ApiStatus.Internal
+  protected final void requireCommittable(F fact) {
+    turn.live().requireReadable(fact);
   }
 
   /**

@@ -1,14 +1,14 @@
 package io.holdfast.types;
 
+import io.holdfast.journal.SinceProtocol;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedSchedule.Missed;
 import java.util.Optional;
 
 /**
- * What happens to a schedule. Facts of other types have durations, which start again after a restart. Here a job would
- * then never run on a host that is restarted every day. And people mean a time of day, whatever host it is on. So these
- * facts have times of the wall clock, in milliseconds since 1970. The time of the next run is always in a fact: a clock
- * that goes back does not repeat a run.
+ * What happens to a schedule. People mean a time of day, whatever host a job is on. So these facts have times of the
+ * wall clock, in milliseconds since 1970. The time of the next run is always in a fact: a clock that goes back a little
+ * does not repeat a run.
  */
 sealed interface ScheduleFact {
   /** In place of a time: not any more. */
@@ -39,6 +39,32 @@ sealed interface ScheduleFact {
     }
   }
 
+  /**
+   * More about the job that was just planned, unless it is as usual.
+   *
+   * @param timeLimitMs how long a call may take
+   * @param delayMs empty unless it runs after a delay
+   */
+  @SinceProtocol(3)
+  record Terms(String name, long timeLimitMs, Optional<Long> delayMs) implements ScheduleFact {
+    static Terms usual(String name) {
+      return new Terms(name, SharedSchedule.TIME_LIMIT_MS, Optional.empty());
+    }
+
+    boolean isUsual() {
+      return equals(usual(name));
+    }
+  }
+
+  /** The job does not run until it is resumed or removed, also if it is planned anew. */
+  @SinceProtocol(3)
+  record Paused(String name) implements ScheduleFact {
+  }
+
+  @SinceProtocol(3)
+  record Resumed(String name) implements ScheduleFact {
+  }
+
   record Removed(String name) implements ScheduleFact {
   }
 
@@ -51,7 +77,7 @@ sealed interface ScheduleFact {
   record Began(String name, long number, long nextMs) implements ScheduleFact {
   }
 
-  /** The job did not run, because it was too late. */
+  /** The job has another next time without a run: it was too late, or the clock has gone back. */
   record Skipped(String name, long nextMs) implements ScheduleFact {
   }
 

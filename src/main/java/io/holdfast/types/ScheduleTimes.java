@@ -1,49 +1,43 @@
 package io.holdfast.types;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
-/**
- * The times of a cron expression in a zone. The library reads expressions, but does not decide what a change of the
- * clocks means: it only sees zones that have none.
- */
+/** The times of a cron expression in a zone, whose clocks may change. */
 final class ScheduleTimes {
-  private static final int LONGEST = 1_000;
-  private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-
-  private final ExecutionTime times;
+  private final List<CronExpression> expressions;
   private final ZoneRules rules;
   private final boolean runsOn;
 
   /** @throws BadArguments when the expression or the zone cannot be read */
   ScheduleTimes(String expression, String zone) {
-    if (expression.length() > LONGEST) {
-      throw new BadArguments("a cron expression has at most " + LONGEST + " characters, not " + expression.length());
-    }
-    try {
-      times = ExecutionTime.forCron(PARSER.parse(expression));
-    } catch (IllegalArgumentException e) {
-      throw new BadArguments("'" + expression + "' is not a cron expression: " + e.getMessage() + ". Write minute, "
-          + "hour, day of the month, month and day of the week, such as 30 2 * * 1-5");
-    }
+    expressions = CronExpression.allOf(expression);
     try {
       rules = ZoneId.of(zone).getRules();
     } catch (DateTimeException e) {
-      throw new BadArguments("'" + zone + "' is not a time zone; use a name such as Europe/Berlin, or UTC");
+      throw new BadArguments("'" + HoldfastException.shortened(zone) + "' is not a time zone; use a name such as "
+          + "Europe/Berlin, or UTC");
     }
-    runsOn = expression.strip().split("\\s+")[1].startsWith("*");
+    runsOn = expressions.get(0).isOfAnyHour();
+  }
+
+  /** See {@link CronExpression#isOfProtocol2}. */
+  boolean isOfProtocol2() {
+    return expressions.stream().allMatch(CronExpression::isOfProtocol2);
+  }
+
+  private Optional<LocalDateTime> next(LocalDateTime from) {
+    return expressions.stream().flatMap(each -> each.after(from).stream()).min(Comparator.naturalOrder());
   }
 
   /** The first time after this one, both in milliseconds since 1970; {@link ScheduleFact#NEVER} if there is none. */
@@ -56,11 +50,11 @@ final class ScheduleTimes {
   private Optional<Instant> nextByClock(Instant from) {
     LocalDateTime local = LocalDateTime.ofInstant(from, rules.getOffset(from));
     while (true) {
-      Optional<ZonedDateTime> next = times.nextExecution(local.atZone(ZoneOffset.UTC));
+      Optional<LocalDateTime> next = next(local);
       if (next.isEmpty()) {
         return Optional.empty();
       }
-      local = next.get().toLocalDateTime();
+      local = next.get();
       ZoneOffsetTransition change = rules.getTransition(local);
       Instant time = change != null && change.isGap() ? change.getInstant()
           : local.toInstant(change == null ? rules.getOffset(local) : change.getOffsetBefore());
@@ -75,7 +69,8 @@ final class ScheduleTimes {
     Instant since = from;
     Instant looksFrom = from;
     while (true) {
-      Optional<Instant> next = times.nextExecution(looksFrom.atZone(rules.getOffset(since))).map(Instant::from);
+      ZoneOffset offset = rules.getOffset(since);
+      Optional<Instant> next = next(LocalDateTime.ofInstant(looksFrom, offset)).map(time -> time.toInstant(offset));
       ZoneOffsetTransition change = rules.nextTransition(since);
       if (next.isEmpty() || change == null || next.get().isBefore(change.getInstant())) {
         return next;

@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.model.ObjectCall;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -11,8 +12,22 @@ import java.util.Optional;
  * @param running whether its call has no answer yet
  * @param runs how often it has run
  * @param lastMs when the last run was due; empty if there was none
- * @param error why the last run failed; empty if it succeeded
+ * @param error why the last run that has ended failed; empty if it succeeded
+ * @param paused whether it waits to be resumed; never null
+ * @param timeLimitMs how long its call may take; never null
  */
 public record ScheduledJob(String name, ObjectCall call, String when, Optional<Long> nextMs, boolean running, long runs,
-    Optional<Long> lastMs, Optional<String> error) {
+    Optional<Long> lastMs, Optional<String> error, Boolean paused, Long timeLimitMs) {
+
+  /** A host of an earlier version tells neither of the last two. */
+  public ScheduledJob {
+    paused = Objects.requireNonNullElse(paused, false);
+    timeLimitMs = Objects.requireNonNullElse(timeLimitMs, SharedSchedule.TIME_LIMIT_MS);
+  }
+
+  /** A job that is not paused, and has the usual time limit. */
+  public ScheduledJob(String name, ObjectCall call, String when, Optional<Long> nextMs, boolean running, long runs,
+      Optional<Long> lastMs, Optional<String> error) {
+    this(name, call, when, nextMs, running, runs, lastMs, error, false, SharedSchedule.TIME_LIMIT_MS);
+  }
 }

@@ -29,7 +29,7 @@ class JavaArtifactIT {
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
   private static final List<String> NOT_NEEDED = List.of("hazelcast", "ratis", "picocli", "logback", "vertx-web",
-      "vertx-auth", "prometheus", "cron-utils");
+      "vertx-auth", "prometheus");
   private static final long MOST_BYTES = 14_000_000;
   /** The table in docs/java.md promises it. */
   private static final String OLDEST_VERTX = "5.0.0";

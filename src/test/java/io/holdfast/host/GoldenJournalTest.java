@@ -67,9 +67,10 @@ class GoldenJournalTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  /** The lines of an export, without the header and the types, which depend on the version. */
+  /** The lines of an export, without the header and the types, which depend on the version, and without dates. */
   private static List<String> stored(Path data) throws IOException {
-    return export(data).lines().skip(1).filter(line -> !line.startsWith("{\"type\"")).toList();
+    return export(data).lines().skip(1).filter(line -> !line.startsWith("{\"type\""))
+        .map(line -> line.replaceAll("\"wall_ms\":\\d+", "")).toList();
   }
 
   private static void importInto(Path data, Path export) throws IOException {
@@ -91,10 +92,11 @@ class GoldenJournalTest {
   @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
   void whatWasWrittenIsReadAsItWas(String version) throws Exception {
     copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
-    if (version.equals("25e2062")) {
-      KeptHost.start(directory.resolve("data")).close(); // unites its two logs
-    }
     importInto(directory.resolve("imported"), GOLDEN.resolve(version).resolve("export.jsonl"));
+    if (version.equals("25e2062")) {
+      KeptHost.start(directory.resolve("data")).close(); // unites its two logs, and dates its times
+      KeptHost.start(directory.resolve("imported")).close();
+    }
     assertThat(stored(directory.resolve("data"))).isEqualTo(stored(directory.resolve("imported")))
         .hasSizeGreaterThan(100);
     List<String> problems = new ArrayList<>();

@@ -53,7 +53,8 @@ class GoldenFactsTest {
         new ScheduleFact.Ended(1, Optional.empty()), new ScheduleFact.Ended(2, Optional.of("Denied: no")),
         new ScheduleFact.Connected("session"), new ScheduleFact.Counted(9),
         new ScheduleFact.Progress("nightly", 2, 1, 1, 1, Optional.empty()),
-        new ScheduleFact.Running(1, "nightly", call)));
+        new ScheduleFact.Running(1, "nightly", call), new ScheduleFact.Terms("one", 120_000, Optional.of(5L)),
+        new ScheduleFact.Paused("one"), new ScheduleFact.Resumed("one")));
     return facts;
   }
 
