@@ -83,8 +83,7 @@ final class QueueRefusals {
     }
     error.ifPresent(text -> queue.leases.noteError(item.arrival(), text));
     if (item.arrival() == (state.items.size() == 0 ? QueueState.NOBODY : state.items.head().arrival())) {
-      long id = state.deliveries() + 1; // these facts are those of protocol 2
-      queue.make(new QueueFact.Leased(id, session, SharedQueue.LONGEST_LEASE_MS));
+      long id = queue.takes.deliver(session, SharedQueue.LONGEST_LEASE_MS).id(); // protocol 2 has these facts
       queue.deadLetters.bury(item.arrival(), session, new QueueFact.Died(id, DeadLetter.Reason.RELEASED));
     } else {
       queue.deadLetters.bury(item.arrival(), session, new QueueFact.SetAside(item.arrival()));

@@ -97,7 +97,8 @@ final class QueueTakes {
     return take(wait, () -> many(room, () -> deliver(session, leaseMs)));
   }
 
-  private Delivery<Value> deliver(String session, long leaseMs) {
+  Delivery<Value> deliver(String session, long leaseMs) {
+    taker = session;
     long id = state.deliveries() + 1;
     queue.make(new QueueFact.Leased(id, session, leaseMs));
     Lent lent = state.leases.get(id);

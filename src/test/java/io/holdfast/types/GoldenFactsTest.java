@@ -9,7 +9,6 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import io.holdfast.types.SharedSchedule.Missed;
 import io.holdfast.value.Value;
-import io.holdfast.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
