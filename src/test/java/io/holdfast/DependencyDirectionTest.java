@@ -1,10 +1,13 @@
 package io.holdfast;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.journal.SinceProtocol;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies between packages point one way, as docs/architecture.md draws them. */
@@ -56,6 +59,7 @@ class DependencyDirectionTest {
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "http", "client", "host", "actor", "types",
             "object")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "demo", "host", "actor", "object")
+        .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(classes);
   }
 }

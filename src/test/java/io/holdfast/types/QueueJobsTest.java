@@ -96,7 +96,7 @@ class QueueJobsTest {
     kit.request("get").as("lost", "h").numbered(1, 0).confirming().send().result();
     call("put_unique", "b", "k");
     kit.endSession("lost");
-    assertThat(kit.losses()).extracting(Loss::what).containsExactly("items");
+    assertThat(kit.losses()).extracting(Loss::what).containsExactly("unreceived results");
   }
 
   @Test
