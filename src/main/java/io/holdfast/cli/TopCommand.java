@@ -111,8 +111,8 @@ final class TopCommand implements CliCommand {
       TextTable queues = new TextTable("QUEUE", "STATE", "ITEMS", "IN/MIN", "OUT/MIN", "LEASED", "DEAD", "TAKERS",
           "PUTTERS");
       for (Queue one : overview.queues()) {
-        queues.add(InUse.label(one.name()), state(one.state()), one.items(), decimal(one.inPerMin()),
-            decimal(one.outPerMin()), one.leased(), one.dead(), one.takers(), one.putters());
+        queues.add(InUse.label(one.name()), one.paused() ? "paused" : state(one.state()), one.items(),
+            decimal(one.inPerMin()), decimal(one.outPerMin()), one.leased(), one.dead(), one.takers(), one.putters());
       }
       queues.print(out);
     }

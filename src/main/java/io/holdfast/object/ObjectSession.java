@@ -113,21 +113,13 @@ final class ObjectSession {
     return had;
   }
 
-  /**
-   * What has not been confirmed goes back, the latest first.
-   *
-   * @param lost runs for each answer of which something has no place any more
-   * @return the calls that had removed it
-   */
-  List<Long> putBackUnread(Runnable lost) {
+  /** What has not been confirmed goes back, the latest first. @return the calls that had removed it */
+  List<Long> putBackUnread() {
     List<Long> calls = new ArrayList<>(0);
     for (Iterator<KeptAnswer> latest = answers.descendingIterator(); latest.hasNext();) {
       KeptAnswer answer = latest.next();
       if (answer.toConfirm) {
-        boolean hasRemoved = !answer.removed().isEmpty();
-        if (!answer.putBack() && hasRemoved) {
-          lost.run();
-        }
+        answer.putBack();
         calls.add(answer.callId);
       }
     }

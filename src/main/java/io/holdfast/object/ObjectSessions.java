@@ -147,9 +147,7 @@ final class ObjectSessions {
    * confirmed by its floor, so that a replay puts back neither.
    */
   void putBackUnread(String session, ObjectSession ended) {
-    received(session, ended, ended.putBackUnread(() -> live.object.reportDropped(1, "unreceived results",
-        "A client was lost before it received what it had taken, and that had no place any more: its key was in use "
-            + "again, or the queue was shut down. Look for the client in the log.")));
+    received(session, ended, ended.putBackUnread());
   }
 
   /** The session has received the answers of these calls. */

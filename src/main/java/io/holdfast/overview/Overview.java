@@ -120,9 +120,21 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * @param putters how many callers wait for room
    * @param inPerMin how many items have come per minute, lately
    * @param depths the number of items every ten seconds, the latest last
+   * @param paused whether it gives out no items; never null
    */
   public record Queue(String name, String type, State state, long items, long leased, long dead, long max, int takers,
-      int putters, double inPerMin, double outPerMin, List<Long> depths) {
+      int putters, double inPerMin, double outPerMin, List<Long> depths, Boolean paused) {
+
+    /** Hosts before version 0.3 cannot pause a queue. */
+    public Queue {
+      paused = paused != null && paused;
+    }
+
+    /** A queue that is not paused. */
+    public Queue(String name, String type, State state, long items, long leased, long dead, long max, int takers,
+        int putters, double inPerMin, double outPerMin, List<Long> depths) {
+      this(name, type, state, items, leased, dead, max, takers, putters, inPerMin, outPerMin, depths, false);
+    }
   }
 
   /**

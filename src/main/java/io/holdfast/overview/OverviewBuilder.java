@@ -145,7 +145,7 @@ public final class OverviewBuilder {
           : queue.leased() > 0 ? State.HELD : State.CALM;
       return new Queue(object.name(), object.type(), state, queue.items(), queue.leased(), queue.dead(), queue.max(),
           object.who().waits() - putters, putters, object.trace().inPerMin(), object.trace().outPerMin(),
-          object.trace().depths());
+          object.trace().depths(), queue.paused());
     }).sorted(Comparator.comparing(Queue::state).thenComparing(Comparator.comparingLong(Queue::items).reversed()))
         .limit(most).toList();
   }

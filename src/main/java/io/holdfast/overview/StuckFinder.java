@@ -130,11 +130,11 @@ final class StuckFinder {
   private void queue(InUse object, Use.Queue queue) {
     List<Who.Waits> putters = object.who().waiting().stream().filter(StuckFinder::puts).toList();
     boolean isFull = putters.stream().anyMatch(this::isLong);
-    if (object.stillMs() >= thresholds.silentMs() && (isFull || queue.items() > 0)) {
+    if (object.stillMs() >= thresholds.silentMs() && (isFull || queue.items() > 0 && !queue.paused())) {
       add(isFull ? Reason.FULL : Reason.NO_TAKER, object, List.of(), (isFull ? "It is full, and " + putters.size()
-          + (putters.size() == 1 ? " waits" : " wait") + " to put. " : "") + "Nobody has taken an item for "
-          + Ages.text(object.stillMs()) + (queue.taker().isEmpty() ? "." : "; the last who did was " + queue.taker()
-          + "."), object.stillMs());
+          + (putters.size() == 1 ? " waits" : " wait") + " to put. " : "") + (queue.paused() ? "It is paused. " : "")
+          + "Nobody has taken an item for " + Ages.text(object.stillMs())
+          + (queue.taker().isEmpty() ? "." : "; the last who did was " + queue.taker() + "."), object.stillMs());
     }
     if (queue.died() > 0 && queue.dead() > 0 && queue.diedMs() < Use.NEW_DEATH_MS) {
       add(Reason.DEAD_LETTERS, object, List.of(), queue.died() + (queue.died() == 1 ? " new dead letter"

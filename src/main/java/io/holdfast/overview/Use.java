@@ -28,18 +28,35 @@ public sealed interface Use {
    * @param died how many dead letters have come in a row, with less than ten minutes between one and the next
    * @param diedMs how long ago the last one came
    * @param diedBy the client that had it
+   * @param paused whether it gives out no items; never null
    */
   record Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
-      String diedBy) implements Use {
+      String diedBy, Boolean paused) implements Use {
+    /** Hosts before version 0.3 cannot pause a queue. */
+    public Queue {
+      paused = paused != null && paused;
+    }
+
+    /** A queue that is not paused. */
+    public Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
+        String diedBy) {
+      this(items, leased, dead, max, in, out, taker, died, diedMs, diedBy, false);
+    }
+
+    /** The same, paused or not. */
+    public Queue withPaused(boolean now) {
+      return new Queue(items, leased, dead, max, in, out, taker, died, diedMs, diedBy, now);
+    }
+
     @Override
     public long progress() {
-      return 2 * out + (items == 0 ? 0 : 1);
+      return 2 * out + (items == 0 || paused ? 0 : 1); // so the end of a pause is progress, too
     }
 
     @Override
     public Use named(UnaryOperator<String> nameOfSession) {
       return new Queue(items, leased, dead, max, in, out, nameOfSession.apply(taker), died, diedMs,
-          nameOfSession.apply(diedBy));
+          nameOfSession.apply(diedBy), paused);
     }
   }
 

@@ -513,6 +513,9 @@ final class DictObject extends Nestable<DictFact> implements SharedDict<Value, V
         : ((DictFact.StoredFor) stored).key()) < 0;
     if (missing) {
       commit(stored);
+    } else {
+      reportDropped(1, "entries", "A client took an entry and could not receive it. It could not go back, because its "
+          + "key has another value now. Use a queue with leases for what must not be lost.");
     }
     return missing;
   }

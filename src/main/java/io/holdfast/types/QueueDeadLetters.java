@@ -116,7 +116,7 @@ final class QueueDeadLetters {
   }
 
   /** How the queue is used, with its latest dead letters. */
-  Use use() {
+  Use.Queue use() {
     long out = state.arrivals() - state.waiting() - state.delays.size();
     return new Use.Queue(state.waiting(), state.leases.size(), state.deadLetters.size(),
         Math.max(0, queue.maxsize), state.arrivals(), out, queue.takes.taker(), deaths, queue.clockMs() - diedMs,

@@ -399,7 +399,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   protected boolean isInUse() {
-    return state.held() > 0 || state.deadLetters.size() > 0;
+    return state.held() > 0 || state.deadLetters.size() > 0 || state.isPaused();
   }
 
   @Override
@@ -410,7 +410,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   protected Use use() {
-    return deadLetters.use();
+    return deadLetters.use().withPaused(state.isPaused());
   }
 
   // ---------------------------------------------------------------- state

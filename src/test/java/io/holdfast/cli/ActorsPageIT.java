@@ -127,6 +127,17 @@ class ActorsPageIT {
   }
 
   @Test
+  void whatAnotherObjectDropsIsTextAndIsNotTakenForDeadLetters() throws IOException {
+    await(host.create("topic", "news", DictValue.of("history", 1)));
+    await(objects.topic("news").subscribe("<img src=x>"));
+    await(objects.call("news", "publish_many", List.of(1, 2, 3)));
+    browser.awaitHeading("news has dropped something");
+    assertThat(browser.texts(".losses tbody td")).contains("dropped unread messages", "2");
+    assertThat(browser.text(".losses .remark")).contains("'<img src=x>' is too far behind");
+    browser.assertAccessible("a loss");
+  }
+
+  @Test
   void aMissingClassIsNotTakenForAHostThatRefusesWrites() {
     await(objects.actor(Stock.class, "tea").reserve("", 1));
     await(vertx.undeploy(deployment));

@@ -57,6 +57,12 @@ class OptionsAndLossesTest {
   }
 
   @Test
+  void topSaysThatAQueueIsPaused() throws Exception {
+    objects.queue("jobs").pause().await();
+    assertThat(host.run("top", "--once").out()).anyMatch(line -> line.matches("jobs +paused +0 .*"));
+  }
+
+  @Test
   void whatIsDroppedShowsInTopAndInAMetricAlsoWhenItsObjectIsGone() throws Exception {
     MeterRegistry metrics = new SimpleMeterRegistry();
     Host.of(host.vertx()).orElseThrow().metrics().bindTo(metrics);

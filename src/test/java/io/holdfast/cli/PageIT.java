@@ -9,6 +9,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -225,6 +226,49 @@ class PageIT {
     } finally {
       await(objects.call("letters", "drop")); // clearing a queue keeps its dead letters, which are shown as stuck
     }
+  }
+
+  @Test
+  void aQueueIsPausedAndResumed() throws Exception {
+    await(objects.queue("paints").size());
+    try {
+      browser.run("location.hash = '#object/paints'");
+      for (boolean paused : List.of(true, false)) {
+        confirm(".panel .foot .act", paused ? "Pause" : "Resume");
+        browser.await(".notice", paused ? "paints is paused" : "paints goes on");
+        assertThat(await(objects.describe("paints")).get("paused")).isEqualTo(Value.of(paused));
+        if (paused) {
+          browser.await("a.queue[href='#object/paints'] .note", "paused");
+        }
+      }
+    } finally {
+      await(objects.drop("paints"));
+    }
+  }
+
+  @Test
+  void aJobOfAScheduleIsPausedAndResumed() throws Exception {
+    String job = "<b>remind</b>";
+    await(objects.schedule("later").after(job, 7_230_000, ObjectCall.of("invoices", "put", "ann")));
+    try {
+      browser.run("location.hash = '#object/later'");
+      for (boolean paused : List.of(true, false)) {
+        confirm(".jobs .act", paused ? "Pause" : "Resume");
+        browser.await(".jobs small", paused ? "paused" : "runs in");
+        assertThat(await(objects.schedule("later").job(job)).paused()).isEqualTo(paused);
+      }
+      assertThat(browser.text(".jobs")).contains(job);
+      browser.assertAccessible("the jobs of a schedule");
+    } finally {
+      await(objects.drop("later"));
+    }
+  }
+
+  private void confirm(String button, String verb) {
+    browser.await(button, verb);
+    browser.find(button).click();
+    browser.await(".question .yes", verb);
+    browser.find(".question .yes").click();
   }
 
   @Test

@@ -102,6 +102,14 @@ class StuckFinderTest {
   }
 
   @Test
+  void aPausedQueueIsStuckOnlyIfCallersWaitToPut() {
+    Use paused = queue(3, 0, 0).withPaused(true);
+    assertThat(stuck(List.of(), object("jobs", List.of(), List.of(), paused, LONG))).isEmpty();
+    assertThat(only(stuck(List.of(), object("jobs", List.of(), List.of(waits("1", "put", false, LONG)), paused, LONG)),
+        Reason.FULL)).contains("It is paused.");
+  }
+
+  @Test
   void callsThatNoWorkerTakes() {
     assertThat(only(stuck(List.of(), object("workers", List.of(), List.of(), new Use.Pool(3, 4, 9), LONG)),
         Reason.NO_TAKER)).isEqualTo("workers: Calls that wait for a worker: 3. Calls that occupy the workers: 4. None "

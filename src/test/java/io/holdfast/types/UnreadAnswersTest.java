@@ -60,7 +60,7 @@ class UnreadAnswersTest {
     ask("put_unique", "second", "key");
     kit.endSession("taker");
     assertThat(ask("peek_many")).isEqualTo(Value.from(List.of("a", "b", "second")));
-    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.what()).isEqualTo("unreceived results"));
+    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.what()).isEqualTo("items"));
   }
 
   @Test
@@ -149,6 +149,7 @@ class UnreadAnswersTest {
     kit.endSession("taker");
     assertThat(ask("get_item", "a")).isEqualTo(Value.of(1));
     assertThat(ask("get_item", "b")).as("somebody has set it since").isEqualTo(Value.of(3));
+    assertThat(kit.losses()).singleElement().satisfies(loss -> assertThat(loss.what()).isEqualTo("entries"));
     kit.verify();
 
     object(SetObject.class);

@@ -51,6 +51,45 @@ export function requeueDeadLetters(name, dead, may) {
   };
 }
 
+/**
+ * Pauses a queue, or ends its pause.
+ *
+ * @param {string} name
+ * @param {boolean} paused whether it is paused now
+ * @param {Set<string>} may the operations that this user may call
+ */
+export function pauseQueue(name, paused, may) {
+  return pauseOrResume(html`<${ObjectName} name=${name} />`, paused, may, operation => call(name, operation),
+    paused ? ['Its items are delivered again.']
+      : ['Nobody gets items from it until it is resumed.', 'Items can still be put, and leased ones be finished.']);
+}
+
+/**
+ * The same for a job of a schedule.
+ *
+ * @param {string} schedule
+ * @param {{name: string, paused: boolean}} job
+ * @param {Set<string>} may
+ */
+export function pauseJob(schedule, { name, paused }, may) {
+  return pauseOrResume(html`<${Name} text=${name} />`, paused, may, operation => call(schedule, operation, { name }),
+    paused ? ['It runs again. Runs whose time has passed meanwhile count as missed.']
+      : ['It does not run until it is resumed. A run that has begun goes on.']);
+}
+
+function pauseOrResume(subject, paused, may, run, effects) {
+  const [verb, operation, done] = paused ? ['Resume', 'resume', 'goes on'] : ['Pause', 'pause', 'is paused'];
+  return {
+    verb,
+    question: html`${verb} ${subject}?`,
+    effects,
+    run: () => run(operation),
+    done: html`${subject} ${done}.`,
+    may: may.has(operation),
+    needs: operation,
+  };
+}
+
 /** Removes an object with all that it contains. */
 export function drop(name, waits, may) {
   return {

@@ -1,7 +1,8 @@
 /** One object: who holds it and who waits, what it says about itself, and what this user may do with it. */
 import { Acts } from './act.js';
-import { drop, endSession, requeueDeadLetters } from './actions.js';
+import { drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
 import { Dialog } from './dialog.js';
+import { Jobs } from './jobs.js';
 import { ObjectName, Sentence } from './names.js';
 import { useObject } from './object-news.js';
 import { Holders, Waiting } from './people.js';
@@ -11,6 +12,7 @@ import { timeOfDay } from './words.js';
 
 const SAID_ELSEWHERE = new Set(['name', 'type', 'incarnation', 'operations', 'options', 'facts', 'waiting', 'watching',
   'owner', 'writer']);
+const QUEUES = new Set(['queue', 'joinable_queue']);
 const MOST_ENDS = 3; // buttons that end sessions
 
 function Details({ about }) {
@@ -43,8 +45,11 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
   const { object, may, who, about, facts, problem } = useObject(name, overview.time);
   const queue = overview.queues.find(one => one.name === name);
   const troubles = overview.stuck.filter(({ objects }) => objects.includes(name));
+  const showsJobs = object?.type === 'schedule' && may.has('jobs');
   const actions = object ? [
-    ...(who?.holders ?? []).slice(0, MOST_ENDS).map(({ client }) => endSession(client, overview, names, me)),
+    ...(who?.holders ?? []).filter(({ kind }) => kind !== 'job')
+      .slice(0, MOST_ENDS).map(({ client }) => endSession(client, overview, names, me)),
+    ...about && QUEUES.has(object.type) ? [pauseQueue(name, about.paused, may)] : [],
     ...about?.dead_letters ? [requeueDeadLetters(name, about.dead_letters, may.has('requeue_dead_letters'))] : [],
     drop(name, who?.waits, may.has('drop')),
   ] : [];
@@ -58,7 +63,9 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
           objects=${objects} /></p>`)}
       ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
       ${queue && html`<div class=${queue.state}><${Depth} queue=${queue} height=${90} /></div>`}
-      ${who && (who.held > 0 || !queue) && html`<${Holders} who=${who} clients=${overview.clients} />`}
+      ${showsJobs && html`<${Jobs} name=${name} count=${about?.jobs ?? Infinity} may=${may} time=${overview.time} />`}
+      ${who && !showsJobs && (who.held > 0 || !queue)
+        && html`<${Holders} who=${who} clients=${overview.clients} />`}
       ${who && html`<${Waiting} who=${who} />`}
       ${about && html`<${Details} about=${about} />`}
       ${may?.has('facts') && html`<${Facts} facts=${facts} />`}

@@ -17,6 +17,9 @@ const hasOnlyDead = ({ items, dead }) => dead > 0 && !items;
 function inShort(queue) {
   const { state, items, leased, dead, max, takers, putters, in_per_min, out_per_min } = queue;
   const flow = `${figure(in_per_min)}/min in, ${out_per_min ? `${figure(out_per_min)}/min` : 'none'} out`;
+  if (queue.paused) {
+    return hasOnlyDead(queue) ? 'dead letters, paused' : 'paused';
+  }
   if (hasOnlyDead(queue) && !putters) {
     return dead === 1 ? 'dead letter' : 'dead letters';
   }
@@ -43,7 +46,7 @@ export function Queues({ overview }) {
     <section class="queues">
       <header><h2>Queues</h2><span class="soft">items, last 15 min</span></header>
       ${overview.queues.map(queue => html`
-        <a class="queue ${queue.dead && queue.state !== 'stuck' ? 'busy' : queue.state}" key=${queue.name}
+        <a class="queue ${(queue.dead || queue.paused) && queue.state !== 'stuck' ? 'busy' : queue.state}" key=${queue.name}
             href=${objectAddress(queue.name)}>
           <span class="what"><${ObjectName} name=${queue.name} /><span class="note">${inShort(queue)}</span></span>
           <${Depth} queue=${queue} />
