@@ -46,8 +46,8 @@ export function Queues({ overview }) {
     <section class="queues">
       <header><h2>Queues</h2><span class="soft">items, last 15 min</span></header>
       ${overview.queues.map(queue => html`
-        <a class="queue ${(queue.dead || queue.paused) && queue.state !== 'stuck' ? 'busy' : queue.state}" key=${queue.name}
-            href=${objectAddress(queue.name)}>
+        <a class="queue ${(queue.dead || queue.paused) && queue.state !== 'stuck' ? 'busy' : queue.state}"
+            key=${queue.name} href=${objectAddress(queue.name)}>
           <span class="what"><${ObjectName} name=${queue.name} /><span class="note">${inShort(queue)}</span></span>
           <${Depth} queue=${queue} />
           <span class="depth">${number(hasOnlyDead(queue) ? queue.dead : queue.items)}</span>
