@@ -1,7 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.CommonFact.Dated;
-import io.holdfast.journal.CommonFact.DatedKey;
+import io.holdfast.value.Value;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -12,17 +12,24 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface KeptTimes {
+  /** When the time of a key began. */
+  record KeyDate(Value key, long wallMs) {
+  }
+
+  /** Tells them from the object's other times in a snapshot. */
+  String name();
+
   /** Asked after each turn: be fast. */
   boolean hasUndated();
 
   /** All times without a date began then. */
-  void apply(Dated dated);
+  void dateAll(long wallMs);
 
-  /** Does nothing if the fact is about other times. */
-  void apply(DatedKey dated);
+  /** Takes over a date of a snapshot. */
+  void date(KeyDate date);
 
   /** To be applied after the snapshot of the type. */
-  Stream<DatedKey> dates();
+  Stream<KeyDate> dates();
 
   /**
    * How much is left of a time; negative if it is over. Never more than all of it, whatever the clocks of this host and

@@ -64,9 +64,10 @@ final class LiveObject {
       options.apply(change);
       object.applyOptionsOf(type.create(change.options()));
     } else if (fact instanceof Dated dated) {
-      object.keptTimes.forEach(times -> times.apply(dated));
+      object.keptTimes.forEach(times -> times.dateAll(dated.wallMs()));
     } else if (fact instanceof DatedKey dated) {
-      object.keptTimes.forEach(times -> times.apply(dated));
+      object.keptTimes.stream().filter(times -> times.name().equals(dated.times()))
+          .forEach(times -> times.date(new KeptTimes.KeyDate(dated.key(), dated.wallMs())));
     } else {
       common.apply(fact);
     }

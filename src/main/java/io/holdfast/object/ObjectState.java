@@ -46,7 +46,8 @@ final class ObjectState {
     Stream<Object> state = Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()),
         live.object.snapshot());
     for (KeptTimes times : live.object.keptTimes) {
-      state = Stream.concat(state, times.dates());
+      state = Stream.concat(state,
+          times.dates().map(date -> new CommonFact.DatedKey(times.name(), date.key(), date.wallMs())));
     }
     return state;
   }

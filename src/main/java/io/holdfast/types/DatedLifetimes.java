@@ -1,7 +1,5 @@
 package io.holdfast.types;
 
-import io.holdfast.journal.CommonFact.Dated;
-import io.holdfast.journal.CommonFact.DatedKey;
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.KeptTimes;
 import java.util.Comparator;
@@ -59,33 +57,38 @@ final class DatedLifetimes<K> extends Lifetimes<K> implements KeptTimes {
   }
 
   @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
   public boolean hasUndated() {
     return undated != null && !undated.isEmpty();
   }
 
   @Override
-  public void apply(Dated dated) {
+  public void dateAll(long wallMs) {
     if (undated != null) {
-      undated.forEach(one -> one.wallMs = dated.wallMs());
+      undated.forEach(one -> one.wallMs = wallMs);
       undated = null;
     }
   }
 
   @Override
-  public void apply(DatedKey dated) {
-    Lifetime<K> one = dated.times().equals(name) ? get(JavaValues.toJava(dated.key(), keys)) : null;
+  public void date(KeyDate date) {
+    Lifetime<K> one = get(JavaValues.toJava(date.key(), keys));
     if (one != null) {
       set(one.key, one.lastsMs); // of those that end at the same time, it is the last one so far
       Lifetime<K> latest = get(one.key);
-      latest.wallMs = dated.wallMs();
+      latest.wallMs = date.wallMs();
       undated.remove(latest);
     }
   }
 
   /** In the order in which they were set. */
   @Override
-  public Stream<DatedKey> dates() {
+  public Stream<KeyDate> dates() {
     return all().filter(one -> one.wallMs != NO_DATE).sorted(Comparator.comparingLong(one -> one.number))
-        .map(one -> new DatedKey(name, JavaValues.toValue(one.key), one.wallMs));
+        .map(one -> new KeyDate(JavaValues.toValue(one.key), one.wallMs));
   }
 }
