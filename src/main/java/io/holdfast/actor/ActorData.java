@@ -30,9 +30,15 @@ final class ActorData {
    * @param bytes about how large it is; 0 if it has nothing
    * @param version of its state; 0 if it has none
    * @param reminderMs when its next reminder comes
+   * @param earliestMs the latest {@link ReminderSet#earliestMs}
    */
-  record Summary(long bytes, long version, long reminderMs) {
-    static final Summary NOTHING = new Summary(0, 0, NEVER);
+  record Summary(long bytes, long version, long reminderMs, long earliestMs) {
+    static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE);
+
+    /** When a reminder is due: at once if its time comes from a clock that was ahead. */
+    long dueMs(long wallMs) {
+      return wallMs < earliestMs ? 0 : reminderMs;
+    }
   }
 
   /** About how many bytes the fact takes; 0 for null. */
@@ -69,11 +75,13 @@ final class ActorData {
   /** @param otherBytes of the facts that every object can have */
   Summary summary(long otherBytes) {
     long reminderMs = NEVER;
+    long earliestMs = Long.MIN_VALUE;
     for (ReminderSet reminder : reminders.values()) {
       reminderMs = Math.min(reminderMs, reminder.atMs());
+      earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
     return new Summary(stateBytes + reminderBytes + outboxBytes + otherBytes, state == null ? 0 : state.version(),
-        reminderMs);
+        reminderMs, earliestMs);
   }
 
   /** Null if none is stored. */

@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.journal.SinceProtocol;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.object.WallClockWatch;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Optional;
@@ -35,6 +36,10 @@ sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL)
   record ReminderSet(String name, long atMs, long everyMs, String op, Value args) implements ActorFact {
+    /** If the wall clock shows an earlier time, it was ahead when this was set: a whole period would be left out. */
+    long earliestMs() {
+      return everyMs == 0 ? Long.MIN_VALUE : atMs - 2 * everyMs - WallClockWatch.SKEW_MS;
+    }
   }
 
   /** It has come for the last time, or was cancelled. */

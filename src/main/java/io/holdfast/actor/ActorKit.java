@@ -137,6 +137,12 @@ public final class ActorKit<T> {
     return this;
   }
 
+  /** As {@link ManualLoop#moveWall}. */
+  ActorKit<T> moveClock(Duration by) {
+    loop.moveWall(by);
+    return this;
+  }
+
   private List<StoredActor> stop() {
     StoredActor.Replay replay = new StoredActor.Replay(session -> true);
     List<StoredActor> stored = new ArrayList<>();

@@ -17,6 +17,7 @@ import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.object.WallClockWatch;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -56,6 +57,7 @@ final class ActorShard {
       .thenComparingLong(cell -> cell.incarnation));
   private final Set<ActorCell> reminded = new HashSet<>();
   private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
+  private final WallClockWatch watch = new WallClockWatch();
   private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
   private Clock.Timer timer; // null if none is set
   private long timerMs;
@@ -256,7 +258,7 @@ final class ActorShard {
   void begin(Iterator<ActorCell> cells) {
     for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
       ActorCell cell = cells.next();
-      plan(cell, cell.exists() ? cell.summary().reminderMs() : loop.wallMs());
+      plan(cell, cell.exists() ? cell.summary().dueMs(loop.wallMs()) : loop.wallMs());
       if (table.isOpen() && StoredActor.mayReferToAnonymous(cell.idle)) {
         load(cell);
       }
@@ -268,7 +270,7 @@ final class ActorShard {
 
   /** The reminders of the actor may have changed. */
   void planReminder(ActorCell cell) {
-    plan(cell, cell.summary().reminderMs());
+    plan(cell, cell.summary().dueMs(loop.wallMs()));
   }
 
   /** Looks at the actor at that time, at the latest. Most reminders are put off again and again: that costs nothing. */
@@ -277,7 +279,7 @@ final class ActorShard {
       due.remove(cell);
       cell.dueMs = atMs;
       due.add(cell);
-      wakeIn(atMs - loop.wallMs());
+      wakeIn(atMs - watch.wallMs(loop.nowMs(), loop.wallMs()));
     }
   }
 
@@ -305,7 +307,11 @@ final class ActorShard {
     if (!table.isOpen()) {
       return;
     }
-    long wallMs = loop.wallMs();
+    long wallMs = watch.wallMs(loop.nowMs(), loop.wallMs());
+    if (watch.takeWentBack()) {
+      long nowMs = loop.wallMs();
+      due.stream().filter(cell -> cell.summary().dueMs(nowMs) < cell.dueMs).toList().forEach(this::planReminder);
+    }
     for (int left = AT_ONCE; left > 0 && mayRemind() && due.first().dueMs <= wallMs; left--) {
       ActorCell cell = due.pollFirst();
       cell.dueMs = ActorData.NEVER;
@@ -313,6 +319,8 @@ final class ActorShard {
     }
     if (mayRemind()) {
       wakeIn(due.first().dueMs - wallMs);
+    } else if (due.isEmpty() && reminded.isEmpty()) {
+      watch.forget();
     }
     if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
       wakeIn(1);
@@ -328,7 +336,7 @@ final class ActorShard {
   private void look(ActorCell cell, long wallMs) {
     if (!cell.exists()) {
       load(cell);
-    } else if (cell.summary().reminderMs() > wallMs) {
+    } else if (cell.summary().dueMs(loop.wallMs()) > wallMs) {
       planReminder(cell);
     } else if (table.classes().find(cell.counts.type) == null) {
       withoutClass.add(cell);
@@ -340,7 +348,8 @@ final class ActorShard {
   private void remind(LoadedActor actor, long wallMs) {
     ActorCell cell = actor.cell;
     List<ReminderCall> calls = actor.object().data().reminders().values().stream()
-        .filter(reminder -> reminder.atMs() <= wallMs).sorted(Comparator.comparingLong(ReminderSet::atMs))
+        .filter(reminder -> reminder.atMs() <= wallMs || loop.wallMs() < reminder.earliestMs())
+        .sorted(Comparator.comparingLong(ReminderSet::atMs))
         .map(reminder -> new ReminderCall(cell.name, reminder)).toList();
     reminded.add(cell);
     calls.forEach(this::call);

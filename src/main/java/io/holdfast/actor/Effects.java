@@ -125,8 +125,9 @@ final class Effects {
   /** The reminder after it has come; null if it comes once. */
   static ReminderSet next(ReminderSet due, long nowMs) {
     long everyMs = due.everyMs();
+    long lateMs = nowMs < due.earliestMs() ? nowMs - due.atMs() : Math.max(0, nowMs - due.atMs());
     return everyMs == 0 ? null : new ReminderSet(due.name(),
-        due.atMs() + (Math.max(0, nowMs - due.atMs()) / everyMs + 1) * everyMs, everyMs, due.op(), due.args());
+        due.atMs() + (Math.floorDiv(lateMs, everyMs) + 1) * everyMs, everyMs, due.op(), due.args());
   }
 
   /** What the journal cannot write would break the actor, so it is tried here. */

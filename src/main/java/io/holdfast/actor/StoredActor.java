@@ -134,7 +134,8 @@ public final class StoredActor {
       }
       cell.isStored = true;
       cell.idle = packed != null ? packed : Captured.asItWasKept(made);
-      cell.count(packed != null ? summary : new Summary(1, 0, ActorData.NEVER)); // a broken one is listed, too
+      // a broken one is listed, too
+      cell.count(packed != null ? summary : new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE));
       return packed != null ? outbox : List.of();
     }
   }

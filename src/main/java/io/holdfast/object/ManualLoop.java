@@ -25,6 +25,7 @@ public final class ManualLoop implements Loop {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final TreeSet<Due> timers = new TreeSet<>(Comparator.comparingLong(Due::atMs).thenComparingLong(Due::order));
   private long nowMs = BEGINNING_MS;
+  private long wallAheadMs;
   private long order;
   private boolean isRunning;
 
@@ -74,8 +75,13 @@ public final class ManualLoop implements Loop {
   }
 
   @Override
-  public long wallMs() {
-    return nowMs();
+  public synchronized long wallMs() {
+    return nowMs + wallAheadMs;
+  }
+
+  /** Sets the wall clock forward or back. No time passes. */
+  public synchronized void moveWall(Duration by) {
+    wallAheadMs += by.toMillis();
   }
 
   @Override

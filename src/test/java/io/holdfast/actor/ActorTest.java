@@ -237,6 +237,29 @@ class ActorTest {
   }
 
   @Test
+  void aRepeatedReminderGoesOnAfterTheClockWasAYearAhead() {
+    Duration year = Duration.ofDays(365);
+    steps.put("tick", actor -> actor.note("tick"));
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(1), step("tick")));
+    for (boolean restarts : List.of(false, true)) {
+      kit.moveClock(year).advance(Duration.ofMinutes(2)).moveClock(year.negated());
+      (restarts ? kit.restart() : kit).advance(Duration.ofSeconds(20));
+      int before = notes().size();
+      kit.advance(Duration.ofMinutes(3));
+      assertThat(notes()).hasSize(before + 3);
+    }
+  }
+
+  @Test
+  void aShortJumpOfTheClockBringsNoReminderEarly() {
+    Instant time = kit.now().plus(Duration.ofDays(30));
+    let(actor -> actor.remind("late", time, step("none")));
+    kit.advance(Duration.ofSeconds(1)).moveClock(Duration.ofDays(365)).advance(Duration.ofSeconds(9))
+        .moveClock(Duration.ofDays(-365)).advance(Duration.ofMinutes(1));
+    assertThat(kit.reminders()).containsEntry("late", time);
+  }
+
+  @Test
   void missedTimesAreMadeUpForOnce() {
     steps.put("tick", actor -> actor.note("tick"));
     let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), step("tick")));
