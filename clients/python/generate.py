@@ -31,6 +31,8 @@ SHAPES = {  # the dicts that operations return
     ("oldest", "next"): "MessageRange",
     ("name", "type", "incarnation", "created"): "Created",
 }
+TIMES = {"time_ms": ("Time", "moment_ms"), "every_ms": ("Span", "interval_ms")}  # no plain durations
+LATER = {"time_limit_ms"}  # last parameters that the hosts of an earlier version lack
 KINDS = {"value": "Any", "integer": "int", "float": "float", "bool": "bool", "text": "str", "bytes": "bytes",
          "null": "None", "list": "List[Any]", "dict": "Dict[Any, Any]", "tuple": "Tuple[Any, ...]", "set": "Set[Any]",
          "wait": "Optional[float]", "iterable": "Iterable[Any]"}
@@ -56,11 +58,19 @@ def identifier(name):
     return name + "_" if keyword.iskeyword(name) else name
 
 
-def seconds(doc):
-    """Here times are in seconds, and their names do not say so."""
-    doc = re.sub(r"(\w+)_ms milliseconds", r"\1 seconds", doc)
-    doc = re.sub(r"\b(\w+)_ms\b", r"\1", doc)
-    return doc.replace("milliseconds", "seconds")
+def returns_time(operation):
+    """Whether its result is a bare number of milliseconds. In a dict, the key says the unit."""
+    return operation["result"] in ("integer", {"or_null": "integer"}) and bool(
+        re.search(r"Returns [^.;]*milliseconds", operation["doc"]))
+
+
+def seconds(operation):
+    """Its doc. Here parameters and bare results are in seconds, and their names do not say so."""
+    doc = operation["doc"]
+    names = [each["name"][:-3] for each in operation["parameters"] if each["name"].endswith("_ms")]
+    for name in names:
+        doc = re.sub(r"\b%s_ms\b" % name, name, doc)
+    return doc.replace("milliseconds", "seconds") if names or returns_time(operation) else doc
 
 
 class Parameter:
@@ -69,9 +79,11 @@ class Parameter:
         self.is_time = kind == "wait" or name.endswith("_ms")
         self.name = identifier("timeout" if kind == "wait" else name[:-3] if name.endswith("_ms") else name)
         self.type = annotation(kind)
+        taken, convert = TIMES.get(name, ("Time", "in_ms"))
         if self.is_time:
-            self.type = "Optional[float]" if "Optional" in self.type else "float"
-        self.argument = "in_ms(%s)" % self.name if self.is_time else self.name
+            self.type = "Optional[%s]" % taken if "Optional" in self.type else taken
+        self.argument = "%s(%s)" % (convert, self.name) if self.is_time else self.name
+        self.is_optional = name in LATER
         self.default = None
         if "default" in described:
             value = described["default"]
@@ -108,12 +120,15 @@ def method(operation, result, name):
     opening = "    def %s(" % name
     signature = ", ".join(["self"] + [str(each) for each in parameters])
     yield from wrapped(opening, signature, ") -> %s:" % result)
-    doc = seconds(operation["doc"]).replace("\\", "\\\\")
+    doc = seconds(operation).replace("\\", "\\\\")
     lines = textwrap.wrap('"""%s"""' % doc, WIDTH - 8, break_long_words=False)
     yield from ("        " + line for line in lines)
     arguments = "".join(", " + each.argument for each in parameters)
-    yield from wrapped("        return self._call(", '"%s"%s' % (operation["name"], arguments),
-                       ")")
+    if parameters and parameters[-1].is_optional:
+        arguments = "%s, *if_given(%s)" % ("".join(", " + each.argument for each in parameters[:-1]),
+                                           parameters[-1].argument)
+    opening, closing = ("from_ms(self._call(", "))") if returns_time(operation) else ("self._call(", ")")
+    yield from wrapped("        return " + opening, '"%s"%s' % (operation["name"], arguments), closing)
     yield ""
 
 
@@ -121,8 +136,10 @@ def wrapped(opening, content, closing):
     if len(opening + content + closing) <= WIDTH:
         yield opening + content + closing
         return
+    content = re.sub(r"(?<!,) ", "\0", content)  # lines end only after a comma
     lines = textwrap.wrap(content, WIDTH - len(opening) - len(closing), break_long_words=False)
     for index, line in enumerate(lines):
+        line = line.replace("\0", " ")
         yield (opening if index == 0 else " " * len(opening)) + line + (closing if index == len(lines) - 1 else "")
 
 
@@ -151,11 +168,13 @@ def class_of(name, described, base, operations, taken, awaitable):
     yield ""
     yield ""
     yield "class %s(%s%s):" % (name, base, ", Generic[%s]" % ", ".join(variables) if variables else "")
-    yield from ("    " + line for line in textwrap.wrap('"""%s"""' % seconds(described["doc"]), WIDTH - 4))
+    yield from ("    " + line for line in textwrap.wrap('"""%s"""' % described["doc"], WIDTH - 4))
     yield ""
     names = {identifier(each["name"]) for each in operations}
     for operation in operations:
         result = annotation(operation["result"])
+        if returns_time(operation):
+            result = result.replace("int", "float")
         if awaitable:
             result = result.replace("Hold", "Held")
         result = "Answer[%s]" % result if awaitable else result
@@ -181,11 +200,11 @@ def written(types, awaitable):
         yield "from .aio_proxy import Answer, Proxy"
     else:
         yield "from .proxy import Proxy"
-    yield "from .options import changes"
+    yield "from .options import changes, if_given"
     hold = "" if awaitable else "Hold, "
     yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
     yield "                      QueuedJob, ScheduledJob)"
-    yield "from .times import in_ms"
+    yield "from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms"
     yield ""
     yield 'K = TypeVar("K")'
     yield 'V = TypeVar("V")'

@@ -6,7 +6,7 @@ from typing import Any, Callable, Dict as DictOf, Iterable, Optional, Tuple
 from . import aio_proxies as proxies
 from .arguments import entries_of, items_of
 from .options import given
-from .times import in_ms
+from .times import Span, Time, in_ms, in_seconds, interval_ms
 
 
 class Objects:
@@ -92,13 +92,13 @@ class Objects:
         return lock._condition(self._name or os.urandom(12).hex())
 
     def Barrier(self, parties: Optional[int] = None, action: Optional[Callable[[], Any]] = None,
-                timeout: Optional[float] = None) -> proxies.Barrier:
+                timeout: Optional[Time] = None) -> proxies.Barrier:
         """A barrier; a new one needs `parties`. An action runs in a worker."""
         if action is None:
             return self._make("barrier", given(parties=parties, timeout_ms=in_ms(timeout)))
         if parties is None:
             raise TypeError("a barrier with an action is always new, so it needs 'parties'")
-        return self._acting(parties, action, timeout)
+        return self._acting(parties, action, in_seconds(timeout))
 
     def Value(self, typecode: Any = ..., value: Any = ..., lock: bool = True) -> proxies.Value[Any]:
         """One value. It needs no lock, because every change is atomic."""
@@ -121,9 +121,9 @@ class Objects:
         """A count that goes down to zero, by default from 1."""
         return self._make("latch", given(count=count))
 
-    def Limiter(self, limit: Optional[int] = None, per: Optional[float] = None) -> proxies.Limiter:
+    def Limiter(self, limit: Optional[int] = None, per: Optional[Span] = None) -> proxies.Limiter:
         """At most `limit` permits in any window of `per` seconds, by default 1. A new one needs `limit`."""
-        return self._make("limiter", given(limit=limit, per_ms=in_ms(per)))
+        return self._make("limiter", given(limit=limit, per_ms=interval_ms(per)))
 
     def RWLock(self) -> proxies.RWLock:
         """A lock that many read under, or one writes under."""

@@ -3,10 +3,10 @@
 from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, TypeVar
 
 from .proxy import Proxy
-from .options import changes
+from .options import changes, if_given
 from .results import (Attempt, Created, DeadLetter, Delivery, Hold, MessageRange, Messages, ObjectCall,
                       QueuedJob, ScheduledJob)
-from .times import in_ms
+from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -45,13 +45,14 @@ class ObjectOperations(Proxy):
         dropped too."""
         return self._call("drop")
 
-    def expire_after(self, ttl: float, idle: bool = False) -> None:
+    def expire_after(self, ttl: Time, idle: bool = False) -> None:
         """Drops the object after ttl seconds, from 1 ms to ten years. Calling this again restarts the time. With
         idle=true every batch and call of its type's operations restarts it too, and the object stays as long as callers
-        wait in it. The full time also starts again when the host restarts."""
+        wait in it. The time goes on through restarts of the host; after one, an object with idle=true stays for a
+        minute at least, or for its whole time if that is shorter."""
         return self._call("expire_after", in_ms(ttl), idle)
 
-    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[float] = None) -> Dict[Any, Any]:
+    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[Time] = None) -> Dict[Any, Any]:
         """Returns the object's facts from the given number on, oldest first, and waits until there is one. The result
         is {facts: [{number, fact, parts}], next, gap, incarnation}; pass 'next' as 'from' next time. With from=0, or
         when the facts asked for are no longer kept, there are no facts but a gap: {number, state}. Its state is the
@@ -313,7 +314,7 @@ class ArrayOperations(ObjectOperations):
 
 class BarrierOperations(ObjectOperations):
     """A place where a fixed number of parties wait for each other; then all go on, and the barrier can be used again.
-    Options: parties, how many; timeout, how long an await without a limit of its own may take, null for ever. If a
+    Options: parties, how many; timeout_ms, how long an await without a limit of its own may take, null for ever. If a
     waiting party leaves, because its wait ends, it is cancelled or its session ends, the barrier breaks and all that
     wait fail with BrokenBarrierError. There is no action to run, as Python's Barrier has: the host runs no code of its
     callers."""
@@ -333,7 +334,7 @@ class BoundedSemaphoreOperations(ObjectOperations):
     semaphore. It differs from semaphore only if owned is false, because owned permits can be released only by their
     holder."""
 
-    def acquire(self, permits: int = 1, timeout: Optional[float] = None) -> bool:
+    def acquire(self, permits: int = 1, timeout: Optional[Time] = None) -> bool:
         """Acquires permits, all of them or none, and holds them until they are released or the session ends. Waits
         while there are too few. Returns true once acquired, false if the wait ends first. Fails with ValueError for
         fewer than 1 permit. Unless owned=false, fails with BadArguments for more permits than the semaphore has in all,
@@ -344,14 +345,14 @@ class BoundedSemaphoreOperations(ObjectOperations):
         """Returns how many permits are free."""
         return self._call("available")
 
-    def lease(self, permits: int = 1, lease: float = 30.0, timeout: Optional[float] = None) -> Optional[Hold]:
+    def lease(self, permits: int = 1, lease: Time = 30.0, timeout: Optional[Time] = None) -> Optional[Hold]:
         """Acquires permits for lease: 1 ms to 30 days, or 0 for as long as the session lives. The host takes all
         permits of the caller back when the lease runs out, unless it is renewed. Waits while there are too few. Returns
         the fencing token, the lease, and how long the call waited, in ms; null if the wait ends first. Count the lease
-        from when you sent the call, plus waited. Fails as acquire does, and with BadArguments if owned=false."""
+        from when you sent the call, plus waited_ms. Fails as acquire does, and with BadArguments if owned=false."""
         return self._call("lease", permits, in_ms(lease), in_ms(timeout))
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
@@ -363,7 +364,7 @@ class BoundedSemaphoreOperations(ObjectOperations):
         bounded semaphore fails with ValueError above its initial number."""
         return self._call("release", permits)
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -379,7 +380,7 @@ class ConditionOperations(ObjectOperations):
     somebody else who has acquired it. It is an rlock under another name, with the same options. A lock and an rlock
     have named conditions too."""
 
-    def acquire_lock(self, timeout: Optional[float] = None) -> bool:
+    def acquire_lock(self, timeout: Optional[Time] = None) -> bool:
         """Acquires the lock and holds it until it is released or the session ends. Waits while somebody else holds it.
         Returns true once acquired, false if the wait ends first. Fails with Denied for callers without a session,
         unless owned=false."""
@@ -393,7 +394,7 @@ class ConditionOperations(ObjectOperations):
         """Returns true if somebody holds the lock."""
         return self._call("locked")
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
@@ -404,7 +405,7 @@ class ConditionOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -481,7 +482,7 @@ class DictOperations(ObjectOperations, Generic[K, V]):
         """Removes the key. Fails with KeyError if it is missing."""
         return self._call("delete", key)
 
-    def expire(self, key: K, ttl: float) -> bool:
+    def expire(self, key: K, ttl: Time) -> bool:
         """Sets the entry to be removed after ttl seconds, replacing any earlier time. Returns true if the dict has the
         key."""
         return self._call("expire", key, in_ms(ttl))
@@ -548,17 +549,17 @@ class DictOperations(ObjectOperations, Generic[K, V]):
         empty."""
         return self._call("popitem")
 
-    def put(self, key: K, value: V, ttl: Optional[float] = None) -> V:
+    def put(self, key: K, value: V, ttl: Optional[Time] = None) -> V:
         """Sets the value of the key and returns the previous one, null if the key was missing. With ttl the entry is
         removed after that many seconds; without, it does not expire."""
         return self._call("put", key, value, in_ms(ttl))
 
-    def put_if_absent(self, key: K, value: V, ttl: Optional[float] = None) -> V:
+    def put_if_absent(self, key: K, value: V, ttl: Optional[Time] = None) -> V:
         """Sets the value of the key if the key is missing, with ttl as put does. Returns the existing value, or null if
         the key was missing. A key whose value is null is not missing."""
         return self._call("put_if_absent", key, value, in_ms(ttl))
 
-    def put_many(self, entries: Dict[Any, Any], ttl: Optional[float] = None) -> None:
+    def put_many(self, entries: Dict[Any, Any], ttl: Optional[Time] = None) -> None:
         """Sets up to 10,000 entries, all of them or none. With ttl they are removed after that many seconds; without,
         they do not expire. Fails with TypeError if a key is not hashable."""
         return self._call("put_many", entries, in_ms(ttl))
@@ -606,10 +607,10 @@ class DictOperations(ObjectOperations, Generic[K, V]):
         """Returns the value of the key. If the key is missing, sets it to the default first."""
         return self._call("setdefault", key, default_value)
 
-    def ttl(self, key: K) -> Optional[int]:
+    def ttl(self, key: K) -> Optional[float]:
         """Returns after how many seconds the entry expires; null if it does not. Fails with KeyError if the key is
         missing."""
-        return self._call("ttl", key)
+        return from_ms(self._call("ttl", key))
 
     def values(self) -> List[V]:
         """Returns the values, in the order of their keys."""
@@ -694,12 +695,12 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         """Returns true if size is 0."""
         return self._call("empty")
 
-    def extend(self, id: int, lease: float = 30.0) -> None:
+    def extend(self, id: int, lease: Time = 30.0) -> None:
         """Sets the lease of an item to end lease from now. Fails with NotOwner if another session leased the item, or
         if it was acknowledged or went back to the queue."""
         return self._call("extend", id, in_ms(lease))
 
-    def fail(self, id: int, error: str, retry: bool = True, delay: float = 0.0) -> None:
+    def fail(self, id: int, error: str, retry: bool = True, delay: Time = 0.0) -> None:
         """Ends a delivery with an error, which the job keeps until the next one, also as a dead letter. With retry the
         item goes back as by release, after delay; without, it becomes a dead letter at once. Of an error of more than
         4,000 characters the beginning and the end are kept. Fails as release does."""
@@ -710,12 +711,12 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         maxsize."""
         return self._call("full")
 
-    def get(self, timeout: Optional[float] = None) -> V:
+    def get(self, timeout: Optional[Time] = None) -> V:
         """Removes and returns the next item. Waits while there is none. Fails with Empty if the wait ends first, and
         with ShutDown once the queue is shut down and has no items left."""
         return self._call("get", in_ms(timeout))
 
-    def get_many(self, most: int = 100, timeout: Optional[float] = None) -> List[V]:
+    def get_many(self, most: int = 100, timeout: Optional[Time] = None) -> List[V]:
         """Removes and returns the next items, up to most. Waits while there is none, but not for more than there are.
         Returns at most 10,000, and fewer if they are large, so that the answer fits a frame. Fails as get does."""
         return self._call("get_many", most, in_ms(timeout))
@@ -731,11 +732,11 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         only if no other job has it. The id of a delivery or of a dead letter is not that of its job."""
         return self._call("job", key_or_id)
 
-    def join(self, timeout: Optional[float] = None) -> bool:
+    def join(self, timeout: Optional[Time] = None) -> bool:
         """Waits until every item that was ever put is done. Returns true then, false if the wait ends first."""
         return self._call("join", in_ms(timeout))
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Delivery:
+    def lease(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Delivery:
         """Takes the next item for lease, 1 ms to 30 days. Waits while there is none. Acknowledge the item when you are
         done with it; it is then gone for good. If you release it, the lease runs out or your session ends, the item
         goes back to the front, and after max_deliveries deliveries it becomes a dead letter instead. Count the lease
@@ -744,7 +745,7 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         without a session."""
         return self._call("lease", in_ms(lease), in_ms(timeout))
 
-    def lease_many(self, most: int = 100, lease: float = 30.0, timeout: Optional[float] = None) -> List[Delivery]:
+    def lease_many(self, most: int = 100, lease: Time = 30.0, timeout: Optional[Time] = None) -> List[Delivery]:
         """Takes the next items for lease, up to most; each is a delivery of its own. Waits while there is none, but not
         for more than there are. Returns at most 10,000, and fewer if they are large. Otherwise as lease."""
         return self._call("lease_many", most, in_ms(lease), in_ms(timeout))
@@ -767,7 +768,7 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         another of their group or key come last. Returns at most 10,000, and fewer if they are large."""
         return self._call("peek_many", most)
 
-    def put(self, item: V, timeout: Optional[float] = None, delay: float = 0.0) -> None:
+    def put(self, item: V, timeout: Optional[Time] = None, delay: Time = 0.0) -> None:
         """Adds an item. Waits while the queue is full. With delay, up to 365 days, the item can be taken only after
         that time; it then takes the place of an item put at that moment, or in a priority queue its place among its
         equals. Until then it counts for maxsize and join. The delay goes on through restarts of the host. Fails with
@@ -775,8 +776,9 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         order the item with its others."""
         return self._call("put", item, in_ms(timeout), in_ms(delay))
 
-    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None, delay: float =
-                0.0, if_taken: str = 'refuse', keep_key: float = 0.0, timeout: Optional[float] = None) -> Optional[int]:
+    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None,
+                delay: Time = 0.0, if_taken: str = 'refuse', keep_key: Time = 0.0,
+                timeout: Optional[Time] = None) -> Optional[int]:
         """Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
         leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
         key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is leased,
@@ -785,13 +787,13 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         Otherwise as put_unique."""
         return self._call("put_job", item, key, group, in_ms(delay), if_taken, in_ms(keep_key), in_ms(timeout))
 
-    def put_many(self, items: List[V], timeout: Optional[float] = None, delay: float = 0.0) -> None:
+    def put_many(self, items: List[V], timeout: Optional[Time] = None, delay: Time = 0.0) -> None:
         """Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
-    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None, delay:
-                        float = 0.0, keep_key: float = 0.0) -> List[str]:
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[Time] = None,
+                        delay: Time = 0.0, keep_key: Time = 0.0) -> List[str]:
         """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
         fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
         return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
@@ -800,15 +802,15 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
 
-    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0, keep_key:
-                   float = 0.0) -> bool:
+    def put_unique(self, item: V, key: str, timeout: Optional[Time] = None, delay: Time = 0.0,
+                   keep_key: Time = 0.0) -> bool:
         """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
         it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
         or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
         Otherwise as put."""
         return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
-    def release(self, id: int, delay: float = 0.0) -> None:
+    def release(self, id: int, delay: Time = 0.0) -> None:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
         NotOwner if another session leased the item, or if it was acknowledged or went back to the queue."""
         return self._call("release", id, in_ms(delay))
@@ -891,7 +893,7 @@ class LatchOperations(ObjectOperations):
     """A count that goes down to zero, and that any number of callers wait for. Once it is zero it stays so. Option:
     count, where it starts. What a session has counted stays counted when it ends."""
 
-    def wait(self, timeout: Optional[float] = None) -> bool:
+    def wait(self, timeout: Optional[Time] = None) -> bool:
         """Waits until the count is zero. Returns true then, false if the wait ends first."""
         return self._call("await", in_ms(timeout))
 
@@ -905,12 +907,12 @@ class LatchOperations(ObjectOperations):
 
 
 class LimiterOperations(ObjectOperations):
-    """Limits how often all callers together do something: however a window of per seconds is placed, at most limit
-    permits are given in it. Options: limit, 1 to 1,000,000,000, and per, 1 ms to 30 days. Nobody gives a permit back:
-    it counts for per and up to one hundredth longer, and after a restart of the host for this time again. Waiting
-    callers are served in order of arrival."""
+    """Limits how often all callers together do something: however a window of per_ms milliseconds is placed, at most
+    limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, 1 ms to 30 days. Nobody gives a
+    permit back: it counts for per_ms and up to one hundredth longer, also through restarts of the host. Waiting callers
+    are served in order of arrival."""
 
-    def acquire(self, permits: int = 1, timeout: Optional[float] = None) -> bool:
+    def acquire(self, permits: int = 1, timeout: Optional[Time] = None) -> bool:
         """Takes permits, all or none. Waits until there are enough. Returns true, or false if the wait ends first.
         Fails with BadArguments for more permits than limit."""
         return self._call("acquire", permits, in_ms(timeout))
@@ -921,7 +923,7 @@ class LimiterOperations(ObjectOperations):
 
     def try_acquire(self, permits: int = 1) -> Attempt:
         """Takes permits without waiting, all or none. Returns whether they were acquired, and if not, after how many
-        seconds there may be enough. Callers that wait in acquire come first."""
+        milliseconds there may be enough. Callers that wait in acquire come first."""
         return self._call("try_acquire", permits)
 
 
@@ -1054,13 +1056,13 @@ class LockOperations(ObjectOperations):
     wanted. If false, the lock works as CPython's: anybody can release it, and it stays locked when its holder is gone.
     It has any number of named conditions."""
 
-    def acquire_lock(self, timeout: Optional[float] = None) -> bool:
+    def acquire_lock(self, timeout: Optional[Time] = None) -> bool:
         """Acquires the lock and holds it until it is released or the session ends. Waits while somebody else holds it.
         Returns true once acquired, false if the wait ends first. Fails with Denied for callers without a session,
         unless owned=false."""
         return self._call("acquire", in_ms(timeout))
 
-    def wait(self, timeout: Optional[float] = None, condition: str = '') -> bool:
+    def wait(self, timeout: Optional[Time] = None, condition: str = '') -> bool:
         """Releases the lock completely, waits for a signal, and acquires the lock again as often as it was held before.
         Returns true after a signal, false if the wait ends first; both only once the caller has the lock again, which
         can take longer than the wait. The token is then a new one and the lease starts again in full; renew returns
@@ -1076,7 +1078,7 @@ class LockOperations(ObjectOperations):
         """Returns true if somebody holds the lock."""
         return self._call("locked")
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
@@ -1087,7 +1089,7 @@ class LockOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1178,8 +1180,8 @@ class PoolOperations(ObjectOperations, Generic[V]):
     """Runs people's own code in attached workers. A worker is a client that offers functions and classes, and then
     takes calls in a loop. Callers wait for the answer. Options: calls, how many calls may be unanswered at the same
     time; bytes, how many bytes their arguments may take together, roughly; workers, how many workers may be attached;
-    patience, how long calls wait for another worker when the last one that offered what they need is gone. A pool lives
-    in memory; a cluster keeps which workers are attached."""
+    patience_ms, how long calls wait for another worker when the last one that offered what they need is gone. A pool
+    lives in memory; a cluster keeps which workers are attached."""
 
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None, classes: Optional[Dict[Any,
                Any]] = None, code: bool = False) -> int:
@@ -1187,11 +1189,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         characters: whoever knows it can take the worker's calls. 'name' is what others see. 'functions' are names for
         call, 'classes' are names for make, and 'code' says whether the worker accepts functions by value. Returns the
         worker's number."""
-        return self._call("attach", worker, name, [] if functions is None else functions, {} if classes is None else
-                          classes, code)
+        return self._call("attach", worker, name, [] if functions is None else functions,
+                          {} if classes is None else classes, code)
 
-    def call(self, function: str, args: Optional[List[V]] = None, named: Optional[Dict[Any, Any]] = None, tries:
-             int = 3) -> V:
+    def call(self, function: str, args: Optional[List[V]] = None, named: Optional[Dict[Any, Any]] = None,
+             tries: int = 3) -> V:
         """Runs a function that a worker offers, and returns its result. If the worker is lost meanwhile, the function
         runs again in another, at most 'tries' times: so it may run more than once. Fails with Failed if the function
         does, with Unavailable if no attached worker offers it, and with Unknown if the call ends while the function
@@ -1202,19 +1204,19 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Tells the worker of an object that one of those who had got the object no longer needs it."""
         return self._call("forget", object)
 
-    def invoke(self, object: str, method: str, args: Optional[List[V]] = None, named:
-               Optional[Dict[Any, Any]] = None) -> Dict[str, Any]:
+    def invoke(self, object: str, method: str, args: Optional[List[V]] = None,
+               named: Optional[Dict[Any, Any]] = None) -> Dict[str, Any]:
         """Calls a method of an object that make or another method has returned. Never runs twice: fails with Unknown if
         the worker is lost while the method runs, and with ObjectGone if it was lost before."""
         return self._call("invoke", object, method, [] if args is None else args, {} if named is None else named)
 
-    def leave(self, worker: str, timeout: Optional[float] = None) -> bool:
+    def leave(self, worker: str, timeout: Optional[Time] = None) -> bool:
         """Lets a worker leave: it gets no more calls, and its objects are gone for everybody. Waits until it has
         answered the calls that it runs. Returns true then; false if the wait ends first. Fails with ObjectGone if the
         worker is not attached."""
         return self._call("leave", worker, in_ms(timeout))
 
-    def lost(self, worker: int, timeout: Optional[float] = None) -> bool:
+    def lost(self, worker: int, timeout: Optional[Time] = None) -> bool:
         """Waits until a worker is lost, and its objects with it. Returns true if it is; false if the wait ends first.
         'worker' is its number, with which the ids of its objects begin."""
         return self._call("lost", worker, in_ms(timeout))
@@ -1234,7 +1236,7 @@ class PoolOperations(ObjectOperations, Generic[V]):
         return self._call("run", code, [] if args is None else args, {} if named is None else named, tries)
 
     def take(self, worker: str, done: Optional[List[Dict[str, Any]]] = None, most: int = 1,
-             timeout: Optional[float] = None, thread: str = '') -> List[Dict[str, Any]]:
+             timeout: Optional[Time] = None, thread: str = '') -> List[Dict[str, Any]]:
         """Hands in the answers of earlier calls, and takes up to 'most' new ones. Waits until there is one; returns
         none if the wait ends first. A call that was taken belongs to the session that took it: if that ends, the call
         is lost. Answers of calls that nobody waits for any more are ignored. With most = 0 it returns only news:
@@ -1304,7 +1306,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
         """Returns true if size is 0."""
         return self._call("empty")
 
-    def extend(self, id: int, lease: float = 30.0) -> None:
+    def extend(self, id: int, lease: Time = 30.0) -> None:
         """Sets the lease of an item to end lease from now. Fails with NotOwner if another session leased the item, or
         if it was acknowledged or went back to the queue."""
         return self._call("extend", id, in_ms(lease))
@@ -1314,7 +1316,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
         maxsize."""
         return self._call("full")
 
-    def get_many(self, most: int = 100, timeout: Optional[float] = None) -> List[V]:
+    def get_many(self, most: int = 100, timeout: Optional[Time] = None) -> List[V]:
         """Removes and returns the next items, up to most. Waits while there is none, but not for more than there are.
         Returns at most 10,000, and fewer if they are large, so that the answer fits a frame. Fails as get does."""
         return self._call("get_many", most, in_ms(timeout))
@@ -1330,7 +1332,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
         only if no other job has it. The id of a delivery or of a dead letter is not that of its job."""
         return self._call("job", key_or_id)
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Delivery:
+    def lease(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Delivery:
         """Takes the next item for lease, 1 ms to 30 days. Waits while there is none. Acknowledge the item when you are
         done with it; it is then gone for good. If you release it, the lease runs out or your session ends, the item
         goes back to the front, and after max_deliveries deliveries it becomes a dead letter instead. Count the lease
@@ -1339,7 +1341,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
         without a session."""
         return self._call("lease", in_ms(lease), in_ms(timeout))
 
-    def lease_many(self, most: int = 100, lease: float = 30.0, timeout: Optional[float] = None) -> List[Delivery]:
+    def lease_many(self, most: int = 100, lease: Time = 30.0, timeout: Optional[Time] = None) -> List[Delivery]:
         """Takes the next items for lease, up to most; each is a delivery of its own. Waits while there is none, but not
         for more than there are. Returns at most 10,000, and fewer if they are large. Otherwise as lease."""
         return self._call("lease_many", most, in_ms(lease), in_ms(timeout))
@@ -1362,8 +1364,9 @@ class QueueOperations(ObjectOperations, Generic[V]):
         another of their group or key come last. Returns at most 10,000, and fewer if they are large."""
         return self._call("peek_many", most)
 
-    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None, delay: float =
-                0.0, if_taken: str = 'refuse', keep_key: float = 0.0, timeout: Optional[float] = None) -> Optional[int]:
+    def put_job(self, item: V, key: Optional[str] = None, group: Optional[str] = None,
+                delay: Time = 0.0, if_taken: str = 'refuse', keep_key: Time = 0.0,
+                timeout: Optional[Time] = None) -> Optional[int]:
         """Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
         leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
         key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is leased,
@@ -1372,13 +1375,13 @@ class QueueOperations(ObjectOperations, Generic[V]):
         Otherwise as put_unique."""
         return self._call("put_job", item, key, group, in_ms(delay), if_taken, in_ms(keep_key), in_ms(timeout))
 
-    def put_many(self, items: List[V], timeout: Optional[float] = None, delay: float = 0.0) -> None:
+    def put_many(self, items: List[V], timeout: Optional[Time] = None, delay: Time = 0.0) -> None:
         """Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
         maxsize; more fail with TooLarge. Otherwise as put."""
         return self._call("put_many", items, in_ms(timeout), in_ms(delay))
 
-    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[float] = None, delay:
-                        float = 0.0, keep_key: float = 0.0) -> List[str]:
+    def put_many_unique(self, items: List[V], keys: List[str], timeout: Optional[Time] = None,
+                        delay: Time = 0.0, keep_key: Time = 0.0) -> List[str]:
         """Adds items, each with the key at the same place of keys, except those whose key is taken. Waits until all
         fit. Returns the keys of the items that were not added. Otherwise as put_many and put_unique."""
         return self._call("put_many_unique", items, keys, in_ms(timeout), in_ms(delay), in_ms(keep_key))
@@ -1387,15 +1390,15 @@ class QueueOperations(ObjectOperations, Generic[V]):
         """Adds an item without waiting. Fails with Full if there is no room, and otherwise as put does."""
         return self._call("put_nowait", item)
 
-    def put_unique(self, item: V, key: str, timeout: Optional[float] = None, delay: float = 0.0, keep_key:
-                   float = 0.0) -> bool:
+    def put_unique(self, item: V, key: str, timeout: Optional[Time] = None, delay: Time = 0.0,
+                   keep_key: Time = 0.0) -> bool:
         """Adds an item unless the queue has one with an equal key that waits, is delayed or is leased. Returns true if
         it was added. With keep_key, up to 365 days, the key stays taken for this time after the item was taken for good
         or acknowledged. A dead letter does not keep others with its key out. The key has at most 1,000 characters.
         Otherwise as put."""
         return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
 
-    def release(self, id: int, delay: float = 0.0) -> None:
+    def release(self, id: int, delay: Time = 0.0) -> None:
         """Puts a leased item back at the front, or after delay where an item put at that moment would be. Fails with
         NotOwner if another session leased the item, or if it was acknowledged or went back to the queue."""
         return self._call("release", id, in_ms(delay))
@@ -1474,13 +1477,13 @@ class RlockOperations(ObjectOperations):
     ends last counts. If false, the lock works as CPython's: it has no token and no lease, and stays locked when its
     holder is gone. It has any number of named conditions."""
 
-    def acquire_lock(self, timeout: Optional[float] = None) -> bool:
+    def acquire_lock(self, timeout: Optional[Time] = None) -> bool:
         """Acquires the lock and holds it until it is released or the session ends. Waits while somebody else holds it.
         Returns true once acquired, false if the wait ends first. Fails with Denied for callers without a session,
         unless owned=false."""
         return self._call("acquire", in_ms(timeout))
 
-    def wait(self, timeout: Optional[float] = None, condition: str = '') -> bool:
+    def wait(self, timeout: Optional[Time] = None, condition: str = '') -> bool:
         """Releases the lock completely, waits for a signal, and acquires the lock again as often as it was held before.
         Returns true after a signal, false if the wait ends first; both only once the caller has the lock again, which
         can take longer than the wait. The token is then a new one and the lease starts again in full; renew returns
@@ -1496,7 +1499,7 @@ class RlockOperations(ObjectOperations):
         """Returns true if somebody holds the lock."""
         return self._call("locked")
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
@@ -1507,7 +1510,7 @@ class RlockOperations(ObjectOperations):
         not hold it or has lost it, with RuntimeError if owned=false and it is not locked."""
         return self._call("release")
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1550,13 +1553,13 @@ class RwlockOperations(ObjectOperations):
     reader that is the only holder may become the writer. At most 100,000 holders at the same time; one more fails with
     TooLarge."""
 
-    def acquire_read(self, timeout: Optional[float] = None) -> bool:
+    def acquire_read(self, timeout: Optional[Time] = None) -> bool:
         """Acquires the lock for reading and holds it until it is released or the session ends. Waits while somebody
         writes or a writer waits; a caller that holds the lock already gets it at once. Returns true once acquired,
         false if the wait ends first. Fails with Denied for callers without a session."""
         return self._call("acquire_read", in_ms(timeout))
 
-    def acquire_write(self, timeout: Optional[float] = None) -> bool:
+    def acquire_write(self, timeout: Optional[Time] = None) -> bool:
         """Acquires the lock for writing and holds it until it is released or the session ends. Waits while somebody
         else holds it. Returns true once acquired, false if the wait ends first. A reader that is the only holder
         becomes the writer at once and gets a new token. Fails with RuntimeError if the caller reads while others do and
@@ -1568,18 +1571,18 @@ class RwlockOperations(ObjectOperations):
         stays the same. Fails with NotOwner if the caller does not write or has lost the lock."""
         return self._call("downgrade")
 
-    def lease_read(self, lease: float = 30.0, timeout: Optional[float] = None) -> Optional[Hold]:
+    def lease_read(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Optional[Hold]:
         """Acquires the lock for reading, as acquire_read does, for lease: 1 ms to 30 days, or 0 for as long as the
         session lives. The host releases everything the caller holds when the lease runs out, unless it is renewed.
         Returns the fencing token, the lease, and how long the call waited, in ms; null if the wait ends first. Count
-        the lease from when you sent the call, plus waited."""
+        the lease from when you sent the call, plus waited_ms."""
         return self._call("lease_read", in_ms(lease), in_ms(timeout))
 
-    def lease_write(self, lease: float = 30.0, timeout: Optional[float] = None) -> Optional[Hold]:
+    def lease_write(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Optional[Hold]:
         """Acquires the lock for writing, as acquire_write does, for lease. Lease and result are those of lease_read."""
         return self._call("lease_write", in_ms(lease), in_ms(timeout))
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
@@ -1597,7 +1600,7 @@ class RwlockOperations(ObjectOperations):
         """Releases one level of writing. Fails with NotOwner if the caller does not write or has lost the lock."""
         return self._call("release_write")
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1621,32 +1624,32 @@ class ScheduleOperations(ObjectOperations):
     time limit of its job, which is a minute unless you give one. If the object exists and has no such operation, or
     that takes other arguments, the job is refused. Times are those of the host's clock."""
 
-    def after(self, name: str, delay: float, call: ObjectCall, time_limit: Optional[float] = None) -> bool:
+    def after(self, name: str, delay: Time, call: ObjectCall, time_limit: Optional[Time] = None) -> bool:
         """Makes the call once, delay from now, at most 10 years. Returns false and changes nothing if a job with this
         name waits to make the same call once. If that job runs now, the new one runs after it. Otherwise as at."""
-        return self._call("after", name, in_ms(delay), call, in_ms(time_limit))
+        return self._call("after", name, in_ms(delay), call, *if_given(in_ms(time_limit)))
 
-    def at(self, name: str, time: float, call: ObjectCall, time_limit: Optional[float] = None) -> bool:
+    def at(self, name: str, time: Time, call: ObjectCall, time_limit: Optional[Time] = None) -> bool:
         """Makes the call once, at a time in seconds since 1970; at once if that has passed. The job is forgotten when
         it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns false and
         changes nothing if the same job waits already; another job with this name is replaced."""
-        return self._call("at", name, in_ms(time), call, in_ms(time_limit))
+        return self._call("at", name, moment_ms(time), call, *if_given(in_ms(time_limit)))
 
     def cron(self, name: str, expression: str, call: ObjectCall, zone: str = 'UTC', missed: str = 'once',
-             time_limit: Optional[float] = None) -> bool:
+             time_limit: Optional[Time] = None) -> bool:
         """Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
         month, day of the week. If both kinds of days are given, a day of either counts. Also takes the forms of node-
         cron and Quartz, with the second first, and names such as @daily. The zone is one such as Europe/Berlin. If a
         change of the clocks skips a time, the job runs when they change; a time that comes twice counts once. But if
         the hour begins with *, the job goes on as if the clocks had not changed. Otherwise as every."""
-        return self._call("cron", name, expression, call, zone, missed, in_ms(time_limit))
+        return self._call("cron", name, expression, call, zone, missed, *if_given(in_ms(time_limit)))
 
-    def every(self, name: str, every: float, call: ObjectCall, missed: str = 'once', time_limit:
-              Optional[float] = None) -> bool:
+    def every(self, name: str, every: Span, call: ObjectCall, missed: str = 'once',
+              time_limit: Optional[Time] = None) -> bool:
         """Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed,
         the job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
         Returns false and changes nothing if the same job exists already; another job with this name is replaced."""
-        return self._call("every", name, in_ms(every), call, missed, in_ms(time_limit))
+        return self._call("every", name, interval_ms(every), call, missed, *if_given(in_ms(time_limit)))
 
     def job(self, name: str) -> ScheduledJob:
         """Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
@@ -1691,13 +1694,13 @@ class SemaphoreOperations(ObjectOperations):
         """Returns how many permits are free."""
         return self._call("available")
 
-    def lost(self, token: int, timeout: Optional[float] = None) -> Optional[str]:
+    def lost(self, token: int, timeout: Optional[Time] = None) -> Optional[str]:
         """Waits until the hold with this token has ended. Returns how it ended: released, expired (the lease ran out)
         or session_ended; null if the wait ends first. An object remembers its latest 16 lost holds; an older one counts
         as released."""
         return self._call("lost", token, in_ms(timeout))
 
-    def renew(self, lease: float = 30.0) -> Hold:
+    def renew(self, lease: Time = 30.0) -> Hold:
         """Extends the caller's hold to lease from now: 1 ms to 30 days, or 0 for as long as the session lives. Never
         shortens it. Returns the token, which stays the same, and the lease. Fails with NotOwner if the caller holds
         nothing; the message says how a hold was lost."""
@@ -1820,7 +1823,7 @@ class TopicOperations(ObjectOperations, Generic[V]):
         published yet."""
         return self._call("acknowledge", name, number)
 
-    def next(self, name: str, most: int = 100, timeout: Optional[float] = None) -> Messages:
+    def next(self, name: str, most: int = 100, timeout: Optional[Time] = None) -> Messages:
         """Returns the messages from the subscription's position on, as read does. The position stays until acknowledge
         moves it, so messages that a reader did not finish are read again. Fails with KeyError if there is no such
         subscription, and with Gap if the message at its position was dropped: acknowledge what is lost to go on."""
@@ -1840,7 +1843,7 @@ class TopicOperations(ObjectOperations, Generic[V]):
         """Returns the number of the oldest message that is kept, and the number that the next message will get."""
         return self._call("range")
 
-    def read(self, from_: int, most: int = 100, timeout: Optional[float] = None) -> Messages:
+    def read(self, from_: int, most: int = 100, timeout: Optional[Time] = None) -> Messages:
         """Returns the messages from this number on, up to most. Waits until there is one; returns no messages if the
         wait ends first. Returns at most 10,000, and fewer if they are large. Fails with Gap if the message was dropped
         already, and with BadArguments for a number after the next one to be published."""

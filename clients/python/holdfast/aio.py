@@ -25,6 +25,7 @@ from .manager import Registry
 from .options import given as given_options, lifetime
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
+from .times import Time, in_seconds
 from .together import Together
 from .values import Reference, encoded
 
@@ -77,7 +78,7 @@ class _Objects(Objects):
 class Named(_Objects):
     """Finds the object with a name, or makes it."""
 
-    def __init__(self, line: Any, name: str, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> None:
+    def __init__(self, line: Any, name: str, ttl: Optional[Time] = None, idle_ttl: Optional[Time] = None) -> None:
         self._line, self._name, self._lifetime = line, name, lifetime(ttl, idle_ttl)
 
 
@@ -89,12 +90,12 @@ class Manager(Registry, _Objects):
 
     def __init__(self, address: Union[None, str, Address, Sequence[Union[str, Address]]] = None,
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
-                 lease: float = 10.0, patience: float = 30.0,
-                 instances: Optional[bool] = None, name: str = "", idle: Optional[float] = None) -> None:
+                 lease: Time = 10.0, patience: Time = 30.0,
+                 instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None) -> None:
         self._host: Any = None  # a private one
         self._given = b"" if address is None else given_key(authkey)
-        settings = Settings((), b"", user, tls, lease, patience, bool(instances), address is None, name,
-                            idle)
+        settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
+                            address is None, name, in_seconds(idle))
         if address is None:
             settings = settings._replace(instances=instances is not False)
         else:
@@ -111,7 +112,7 @@ class Manager(Registry, _Objects):
         """The operations of the host itself, such as list() and status()."""
         return HostOperations(self._line, HOST)
 
-    def named(self, name: str, *, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> Named:
+    def named(self, name: str, *, ttl: Optional[Time] = None, idle_ttl: Optional[Time] = None) -> Named:
         """Objects with this name. All clients of the host find them.
 
         @param ttl: a new object ends after so many seconds
@@ -184,7 +185,7 @@ class Manager(Registry, _Objects):
         except (LookupError, Denied):
             pass  # no workers, at least for this user
 
-    async def join(self, timeout: Optional[float] = None) -> None:
+    async def join(self, timeout: Optional[Time] = None) -> None:
         """Does nothing: shutdown() waits."""
 
     async def shutdown(self) -> None:

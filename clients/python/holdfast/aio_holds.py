@@ -3,7 +3,7 @@ import time
 from typing import Any, Dict
 
 from .holds import Watched
-from .times import in_ms
+from .times import Time, in_ms
 
 
 class Held(Dict[str, Any], Watched):
@@ -17,7 +17,7 @@ class Held(Dict[str, Any], Watched):
         Watched.__init__(self, lock, hold, asked)
         self._releasing = releasing
 
-    async def renew(self, lease: float = 30.0) -> None:
+    async def renew(self, lease: Time = 30.0) -> None:
         """The lease ends in so many seconds from now, unless it would have ended later. Fails with NotOwner when the
         lock is lost."""
         asked = time.monotonic()

@@ -7,6 +7,7 @@ from typing import Any, Callable, Deque, Dict, Generator, List, Optional, Type
 from .aio_proxy import FIELDS, Proxy
 from .pipelines import _raise, can_be_given_up, given_up
 from .protocol import Call, takes
+from .times import from_ms
 
 MOST_UNSEEN = 1_000  # answers, before it is worth a look which of them have come
 MOST_KEPT = 500  # items that can still go back while the end of a block waits for more; the host remembers each
@@ -14,6 +15,8 @@ MOST_KEPT = 500  # items that can still go back while the end of a block waits f
 
 class Answer:
     """The answer of a call that nobody has waited for yet: `await answer`, or `await answer.result()`."""
+
+    _is_time = False  # which the host gives in milliseconds
 
     def __init__(self, line: Any, call: Call) -> None:
         self._line, self._call, self._seen = line, call, False
@@ -23,7 +26,7 @@ class Answer:
         """Waits for the result, or raises the error of the call."""
         self._seen = True
         await self._arrived()
-        return self._open()
+        return from_ms(self._open()) if self._is_time else self._open()
 
     async def _arrived(self) -> None:
         if self._get is None and not self._call.done:

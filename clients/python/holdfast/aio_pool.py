@@ -10,6 +10,7 @@ from typing import Set
 
 from .locks import WORKERS
 from .protocol import prefix_of
+from .times import Time, in_seconds
 from .values import encoded
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
@@ -42,11 +43,11 @@ class AsyncResult:
             raise ValueError("%r not ready" % self)
         return not self._task.cancelled() and self._task.exception() is None
 
-    async def wait(self, timeout: Optional[float] = None) -> None:
+    async def wait(self, timeout: Optional[Time] = None) -> None:
         """Waits until they have ended, for so many seconds at most. They go on if the waiting task is cancelled."""
-        await asyncio.wait([self._task], timeout=timeout)
+        await asyncio.wait([self._task], timeout=in_seconds(timeout))
 
-    async def get(self, timeout: Optional[float] = None) -> Any:
+    async def get(self, timeout: Optional[Time] = None) -> Any:
         """The result. @raises multiprocessing.TimeoutError: when it is not there in time"""
         await self.wait(timeout)
         if not self.ready():

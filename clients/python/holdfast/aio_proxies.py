@@ -10,7 +10,7 @@ from . import _aio_operations as operations
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
-from .times import in_ms
+from .times import Time, in_ms, in_seconds
 from .unreadable import error_text
 from .values import encoded, encoded_named
 
@@ -122,15 +122,15 @@ class Queue(operations.QueueOperations[V]):
 
     __slots__ = ()
 
-    def put(self, item: V, timeout: Optional[float] = None, delay: float = 0, key: Optional[str] = None,
-            keep_key: float = 0) -> Answer[Optional[bool]]:
+    def put(self, item: V, timeout: Optional[Time] = None, delay: Time = 0, key: Optional[str] = None,
+            keep_key: Time = 0) -> Answer[Optional[bool]]:
         """Adds an item. Waits while the queue is full; fails with queue.Full when the timeout is over. With a delay,
         the item can be taken only after so many seconds. With a key, returns whether it was added: see put_unique."""
         if key is not None:
             return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
         return self._call("put", item, in_ms(timeout), in_ms(delay))
 
-    def fail(self, id: int, error: object, retry: bool = True, delay: float = 0) -> Answer[None]:
+    def fail(self, id: int, error: object, retry: bool = True, delay: Time = 0) -> Answer[None]:
         """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as
         by release; without, it becomes a dead letter at once."""
         return self._call("fail", id, error_text(error), retry, in_ms(delay))
@@ -266,14 +266,14 @@ class Condition(_Held, operations.ConditionOperations):
     def _condition(self, name: str) -> "Condition":
         return _condition(self, name)
 
-    def wait(self, timeout: Optional[float] = None) -> Answer[bool]:
+    def wait(self, timeout: Optional[Time] = None) -> Answer[bool]:
         """Releases the lock, waits until somebody notifies, and acquires the lock again. Returns false if the timeout
         is over first."""
         return self._call("await", in_ms(timeout), getattr(self, "_name", ""))
 
-    async def wait_for(self, predicate: Callable[[], Any], timeout: Optional[float] = None) -> Any:
+    async def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Any:
         """Waits until the predicate is true. It runs here, with the lock. Returns its last result."""
-        until = None if timeout is None else time.monotonic() + timeout
+        until = None if timeout is None else time.monotonic() + in_seconds(timeout)
         result = predicate()
         while not result:
             left = None if until is None else until - time.monotonic()
@@ -380,7 +380,7 @@ class Topic(operations.TopicOperations[V]):
 
     __slots__ = ()
 
-    async def follow(self, name: str, timeout: Optional[float] = None) -> AsyncIterator[V]:
+    async def follow(self, name: str, timeout: Optional[Time] = None) -> AsyncIterator[V]:
         """The messages for this subscription, which is made if it does not exist. A message is acknowledged when the
         next one is asked for. Ends when none comes for so many seconds."""
         await self._call("subscribe", name)

@@ -5,7 +5,7 @@ from typing import Type, TypeVar, Union, overload
 
 from .errors import HoldfastError, ObjectGone, StaleToken, Unknown
 from .protocol import INCARNATION, Call
-from .times import in_ms
+from .times import Time, from_ms, in_ms, in_seconds
 
 if TYPE_CHECKING:
     from .aio_proxy import Proxy as AioProxy
@@ -16,10 +16,10 @@ P = TypeVar("P")
 V = TypeVar("V")
 
 
-def within(proxy: P, seconds: float) -> P:
+def within(proxy: P, seconds: Time) -> P:
     """A proxy of the same object whose calls have a deadline. They fail with Timeout if they have not run by then:
     `within(prices, 0.5)["apple"]`"""
-    return proxy._with(_timeout=seconds)  # type: ignore[attr-defined,no-any-return]
+    return proxy._with(_timeout=in_seconds(seconds))  # type: ignore[attr-defined,no-any-return]
 
 
 def guarded(proxy: P, held: "Watched") -> P:
@@ -62,13 +62,18 @@ class _Guarded:
 class Answer(Generic[V]):
     """The answer of a call that nobody has waited for yet."""
 
+    _is_time = False  # which the host gives in milliseconds
+
     def __init__(self, get: Callable[[], V]) -> None:
         self._get, self._seen = get, False
 
     def result(self) -> V:
         """Waits for the result, or raises the error of the call."""
         self._seen = True
-        return self._get()
+        return self._shown(self._get())  # type: ignore[no-any-return]
+
+    def _shown(self, result: Any) -> Any:
+        return from_ms(result) if self._is_time else result
 
     def __bool__(self) -> bool:
         raise TypeError("this is an answer to come; ask for its result()")
@@ -172,7 +177,7 @@ class Successor(State):
 class _Watch:
     """Where a watch is. It goes on at the next object of the name, unless the proxy means one object."""
 
-    def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[float]) -> None:
+    def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[Time]) -> None:
         self.proxy, self.timeout = proxy, in_ms(timeout)
         self.at = 0 if after is None else after + 1
         self.life = 0  # the object; 0 for the one that has the name now
@@ -209,15 +214,15 @@ class _Watch:
 
 @overload
 def watch(proxy: "AioProxy", after: Optional[int] = None,
-          timeout: Optional[float] = None) -> AsyncIterator[Union[Fact, State]]: ...
+          timeout: Optional[Time] = None) -> AsyncIterator[Union[Fact, State]]: ...
 
 
 @overload
 def watch(proxy: "Proxy", after: Optional[int] = None,
-          timeout: Optional[float] = None) -> Iterator[Union[Fact, State]]: ...
+          timeout: Optional[Time] = None) -> Iterator[Union[Fact, State]]: ...
 
 
-def watch(proxy: Any, after: Optional[int] = None, timeout: Optional[float] = None) -> Any:
+def watch(proxy: Any, after: Optional[int] = None, timeout: Optional[Time] = None) -> Any:
     """All changes of an object, in order and without omissions. Begins with its state, or behind the fact with the
     number `after`. Ends when nothing changes for so many seconds. If the name gets another object, goes on there with a
     Successor. With a proxy for asyncio: `async for change in watch(prices)`"""

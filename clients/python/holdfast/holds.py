@@ -4,7 +4,7 @@ import time
 from typing import TYPE_CHECKING, Any, Callable, List, Optional
 
 from .protocol import Call
-from .times import in_ms
+from .times import Time, in_ms
 
 if TYPE_CHECKING:
     from .results import Hold
@@ -87,7 +87,7 @@ class Held(Watched):
     `token` is greater than that of every earlier holder. `guarded(proxy, held)` sends it with each call, so that
     objects refuse whoever has lost the lock."""
 
-    def renew(self, lease: float = 30.0) -> None:
+    def renew(self, lease: Time = 30.0) -> None:
         """The lease ends in so many seconds from now, unless it would have ended later. Fails with NotOwner when the
         lock is lost."""
         asked = time.monotonic()

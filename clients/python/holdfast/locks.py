@@ -7,7 +7,7 @@ from . import _operations as operations, natives
 from .errors import Unavailable
 from .holds import Held
 from .proxy import Proxy, holders
-from .times import in_ms, patience_of
+from .times import Time, in_ms, in_seconds, patience_of
 from .values import Reference, encoded
 
 WORKERS = "workers"  # the host's object that has the attached workers
@@ -18,7 +18,7 @@ class Event(operations.EventOperations, natives.Event):
 
     __slots__ = ()
 
-    def wait(self, timeout: Optional[float] = None) -> bool:
+    def wait(self, timeout: Optional[Time] = None) -> bool:
         """Waits until the flag is set. Returns false if the timeout is over first."""
         return self._call("await", None if timeout is None else max(0, in_ms(timeout)))
 
@@ -72,7 +72,7 @@ class _Held(_Owned):
 
     __slots__ = ()
 
-    def acquire(self, blocking: bool = True, timeout: Optional[float] = None) -> bool:
+    def acquire(self, blocking: bool = True, timeout: Optional[Time] = None) -> bool:
         """Waits until the caller has it. Returns false if the timeout is over first."""
         return self._acquired(patience_of(blocking, timeout))
 
@@ -84,15 +84,15 @@ class _Held(_Owned):
         return self._call(self._releasing())
 
     @overload
-    def lease(self, lease: float = 30.0, timeout: None = None) -> Held: ...
+    def lease(self, lease: Time = 30.0, timeout: None = None) -> Held: ...
 
     @overload
-    def lease(self, lease: float, timeout: float) -> Optional[Held]: ...
+    def lease(self, lease: Time, timeout: Time) -> Optional[Held]: ...
 
     @overload
-    def lease(self, lease: float = 30.0, *, timeout: float) -> Optional[Held]: ...
+    def lease(self, lease: Time = 30.0, *, timeout: Time) -> Optional[Held]: ...
 
-    def lease(self, lease: float = 30.0, timeout: Optional[float] = None) -> Optional[Held]:
+    def lease(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Optional[Held]:
         """Waits until the caller has it, for so many seconds at most. Returns None if the timeout is over first. The
         result can be renewed, guards calls of other objects, and knows when it is lost."""
         asked = time.monotonic()
@@ -181,14 +181,14 @@ class Condition(_Held, operations.ConditionOperations, natives.Condition):
     def __reduce__(self) -> Tuple[Any, ...]:
         return _condition, (super().__reduce__(), self._name)
 
-    def wait(self, timeout: Optional[float] = None) -> bool:
+    def wait(self, timeout: Optional[Time] = None) -> bool:
         """Releases the lock, waits until somebody notifies, and acquires the lock again. Returns false if the timeout
         is over first."""
         return self._call("await", None if timeout is None else max(0, in_ms(timeout)), self._name)
 
-    def wait_for(self, predicate: Callable[[], Any], timeout: Optional[float] = None) -> Any:
+    def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Any:
         """Waits until the predicate is true. It runs here, with the lock. Returns its last result."""
-        until = None if timeout is None else time.monotonic() + timeout
+        until = None if timeout is None else time.monotonic() + in_seconds(timeout)
         result = predicate()
         while not result:
             left = None if until is None else until - time.monotonic()
@@ -216,7 +216,7 @@ class Barrier(operations.BarrierOperations, natives.Barrier):
 
     __slots__ = ()
 
-    def wait(self, timeout: Optional[float] = None) -> int:
+    def wait(self, timeout: Optional[Time] = None) -> int:
         """Waits until all parties wait. Returns a number from 0 to parties - 1, different for each. Fails with
         threading.BrokenBarrierError when the barrier is broken, also by this timeout."""
         return self._call("await") if timeout is None else self._call("await", max(0, in_ms(timeout)))
@@ -248,9 +248,9 @@ class ActingBarrier(Barrier):
             op, args = "__getattribute__", (op,)
         return Proxy._call(self, "invoke", self._id, op, list(args))["result"]
 
-    def wait(self, timeout: Optional[float] = None) -> int:
+    def wait(self, timeout: Optional[Time] = None) -> int:
         """As that of a Barrier. One party's call runs the action first."""
-        return self._call("wait", timeout)
+        return self._call("wait", in_seconds(timeout))
 
     def __reduce__(self) -> Tuple[Any, ...]:
         return _acting, (Proxy.__reduce__(self), self._id)

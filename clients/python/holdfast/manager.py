@@ -15,6 +15,7 @@ from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxies import Remote
 from .proxy import HOST, Asked, Life, Proxy, classes, connected, named, proxy_of
 from .sync import Connection
+from .times import Time, in_seconds
 from .together import Together
 from .values import Reference, encoded
 
@@ -72,7 +73,7 @@ def _found(line: Any, name: str) -> Proxy:
 class Named(_Objects):
     """Finds the object with a name, or makes it."""
 
-    def __init__(self, line: Any, name: str, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> None:
+    def __init__(self, line: Any, name: str, ttl: Optional[Time] = None, idle_ttl: Optional[Time] = None) -> None:
         self._line, self._name, self._lifetime = line, name, lifetime(ttl, idle_ttl)
 
 
@@ -134,8 +135,8 @@ class Manager(Registry, _Objects):
 
     def __init__(self, address: Union[None, str, Address, Sequence[Union[str, Address]]] = None,
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
-                 lease: float = 10.0, patience: float = 30.0, instances: Optional[bool] = None,
-                 name: str = "", idle: Optional[float] = None) -> None:
+                 lease: Time = 10.0, patience: Time = 30.0, instances: Optional[bool] = None,
+                 name: str = "", idle: Optional[Time] = None) -> None:
         """
         @param address: "host:7870", or several, of which one is used at a time
         @param authkey: the host's key; by default the variable HOLDFAST_AUTHKEY, else the file data/authkey
@@ -156,9 +157,9 @@ class Manager(Registry, _Objects):
             self._host = PrivateHost()
             address, authkey = self._host.bridge, self._host.key
         given = given_key(authkey)
-        settings = Settings(addresses_of(address), trimmed(given), user, tls, lease, patience,
+        settings = Settings(addresses_of(address), trimmed(given), user, tls, in_seconds(lease), in_seconds(patience),
                             self._host is not None if instances is None else instances, self._host is not None, name,
-                            idle)
+                            in_seconds(idle))
         self._line = connected(Connection, settings)
         try:
             try:
@@ -185,7 +186,7 @@ class Manager(Registry, _Objects):
         """The operations of the host itself, such as list() and status()."""
         return HostOperations(self._line, HOST)
 
-    def named(self, name: str, *, ttl: Optional[float] = None, idle_ttl: Optional[float] = None) -> Named:
+    def named(self, name: str, *, ttl: Optional[Time] = None, idle_ttl: Optional[Time] = None) -> Named:
         """Objects with this name: `m.named("jobs").Queue(maxsize=10)`. All clients of the host find them.
 
         @param ttl: a new object ends after so many seconds
@@ -224,7 +225,7 @@ class Manager(Registry, _Objects):
 
     start = connect
 
-    def join(self, timeout: Optional[float] = None) -> None:
+    def join(self, timeout: Optional[Time] = None) -> None:
         """Does nothing: shutdown() waits."""
 
     def shutdown(self) -> None:

@@ -1,7 +1,7 @@
 """The options of objects, as the host takes them."""
-from typing import Any, Collection, Dict, Mapping, Optional
+from typing import Any, Collection, Dict, Mapping, Optional, Tuple
 
-from .times import in_ms
+from .times import Time, in_ms
 
 
 def given(**options: Any) -> Dict[str, Any]:
@@ -9,7 +9,12 @@ def given(**options: Any) -> Dict[str, Any]:
     return {name: value for name, value in options.items() if value is not None}
 
 
-def lifetime(ttl: Optional[float], idle_ttl: Optional[float]) -> Dict[str, Any]:
+def if_given(argument: Any) -> Tuple[Any, ...]:
+    """A last argument, unless it is None: while a cluster is upgraded, its leader may not know the parameter."""
+    return () if argument is None else (argument,)
+
+
+def lifetime(ttl: Optional[Time], idle_ttl: Optional[Time]) -> Dict[str, Any]:
     """The options of an object that ends by itself."""
     if idle_ttl is None:
         return given(ttl_ms=in_ms(ttl))

@@ -32,7 +32,7 @@ class _Sent(Answer[Any]):
 
     def result(self) -> Any:
         self._seen = True
-        return self.outcome()
+        return self._shown(self.outcome())
 
 
 def _raise(error: Exception) -> Any:

@@ -10,7 +10,7 @@ from .arguments import entries_of, items_of, value_of
 from .errors import NoSuchOperation
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .proxy import Proxy, classes
-from .times import in_ms, wait_of
+from .times import Time, in_ms, wait_of
 from .unreadable import error_text
 from .values import encoded_named
 
@@ -284,8 +284,8 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
 
     __slots__ = ()
 
-    def put(self, item: V, block: bool = True, timeout: Optional[float] = None, delay: float = 0,
-            key: Optional[str] = None, keep_key: float = 0) -> Optional[bool]:
+    def put(self, item: V, block: bool = True, timeout: Optional[Time] = None, delay: Time = 0,
+            key: Optional[str] = None, keep_key: Time = 0) -> Optional[bool]:
         """Adds an item. Waits while the queue is full; fails with queue.Full when the timeout is over. With a delay,
         the item can be taken only after so many seconds. With a key, returns whether it was added: see put_unique."""
         wait = wait_of(block, timeout)
@@ -295,13 +295,13 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
             return self._call("put", item, wait, in_ms(delay))
         return self._call("put", item) if wait is None else self._call("put", item, wait)
 
-    def get(self, block: bool = True, timeout: Optional[float] = None) -> V:
+    def get(self, block: bool = True, timeout: Optional[Time] = None) -> V:
         """Removes and returns the next item. Waits while there is none; fails with queue.Empty when the timeout is
         over."""
         wait = wait_of(block, timeout)
         return self._call("get") if wait is None else self._call("get", wait)
 
-    def fail(self, id: int, error: object, retry: bool = True, delay: float = 0) -> None:
+    def fail(self, id: int, error: object, retry: bool = True, delay: Time = 0) -> None:
         """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as
         by release; without, it becomes a dead letter at once."""
         return self._call("fail", id, error_text(error), retry, in_ms(delay))
@@ -311,7 +311,7 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
         false if it is not there any more."""
         return self._call(*self._line.session.unopened.setting_aside(self))
 
-    def join(self, timeout: Optional[float] = None) -> Any:
+    def join(self, timeout: Optional[Time] = None) -> Any:
         """Waits until every item that was ever put is done."""
         done = self._call("join", in_ms(timeout))
         return None if timeout is None else done
@@ -386,7 +386,7 @@ class Topic(operations.TopicOperations[V]):
 
     __slots__ = ()
 
-    def follow(self, name: str, timeout: Optional[float] = None) -> Iterator[V]:
+    def follow(self, name: str, timeout: Optional[Time] = None) -> Iterator[V]:
         """The messages for this subscription, which is made if it does not exist. A message is acknowledged when the
         next one is asked for. Ends when none comes for so many seconds."""
         at = self._call("subscribe", name)

@@ -1,5 +1,13 @@
-"""Times: seconds in Python, whole milliseconds at the host."""
-from typing import Optional, overload
+"""Times: seconds or Python's own types in a program, whole milliseconds at the host."""
+import time
+from datetime import date, datetime, timedelta
+from types import CoroutineType
+from typing import Any, Optional, Union, overload
+
+Span = Union[float, timedelta]  # a number is in seconds
+Time = Union[float, timedelta, date]  # a datetime means the time until then; without a zone it is local
+
+_MS = timedelta(milliseconds=1)
 
 
 @overload
@@ -7,24 +15,79 @@ def in_ms(seconds: None) -> None: ...
 
 
 @overload
-def in_ms(seconds: float) -> int: ...
+def in_ms(seconds: Time) -> int: ...
 
 
-def in_ms(seconds: Optional[float]) -> Optional[int]:
+def in_ms(seconds: Any) -> Optional[int]:
     """None, for ever, stays None. Rounds up, so that a short time is not none at all."""
-    return None if seconds is None else -int(-seconds * 1000 // 1)
+    if seconds is None:
+        return None
+    if isinstance(seconds, timedelta):
+        return -(-seconds // _MS)
+    if isinstance(seconds, date):
+        seconds = max(0.0, _timestamp(seconds) - time.time())
+    try:
+        return -int(-seconds * 1000 // 1)
+    except TypeError:
+        raise TypeError("a time is a number of seconds, a timedelta or a datetime, not %s"
+                        % type(seconds).__name__) from None
 
 
-def wait_of(block: bool, timeout: Optional[float]) -> Optional[int]:
+def interval_ms(seconds: Optional[Span]) -> Optional[int]:
+    """A time that repeats."""
+    if isinstance(seconds, date):
+        raise TypeError("an interval is a number of seconds or a timedelta, not %s" % type(seconds).__name__)
+    return in_ms(seconds)
+
+
+def moment_ms(moment: Time) -> int:
+    """Since 1970, as a number is. A timedelta counts from now."""
+    if isinstance(moment, timedelta):
+        return in_ms(time.time() + moment.total_seconds())
+    return round(_timestamp(moment) * 1000) if isinstance(moment, date) else in_ms(moment)
+
+
+def _timestamp(day: date) -> float:
+    return (day if isinstance(day, datetime) else datetime(day.year, day.month, day.day)).timestamp()
+
+
+@overload
+def in_seconds(seconds: None) -> None: ...
+
+
+@overload
+def in_seconds(seconds: Time) -> float: ...
+
+
+def in_seconds(seconds: Optional[Time]) -> Optional[float]:
+    """For a time that the program itself measures."""
+    return in_ms(seconds) / 1000 if isinstance(seconds, (timedelta, date)) else seconds
+
+
+def from_ms(result: Any) -> Any:
+    """A result that is a time, in seconds. It may be still to come: from a task, a pipeline or a batch."""
+    if result is None or isinstance(result, int):
+        return None if result is None else result / 1000
+    if isinstance(result, CoroutineType):
+        return _awaited(result)
+    result._is_time = True
+    return result
+
+
+async def _awaited(result: Any) -> Any:
+    return from_ms(await result)
+
+
+def wait_of(block: bool, timeout: Optional[Time]) -> Optional[int]:
     """How long a queue waits, as Python says it."""
     if not block:
         return 0
-    if timeout is not None and timeout < 0:
+    if timeout is not None and in_seconds(timeout) < 0:
         raise ValueError("'timeout' must be a non-negative number")
     return in_ms(timeout)
 
 
-def patience_of(blocking: bool, timeout: Optional[float]) -> Optional[int]:
+def patience_of(blocking: bool, timeout: Optional[Time]) -> Optional[int]:
     """How long a lock waits, as Python says it: -1 is for ever."""
     if not blocking:
         if timeout is not None and timeout != -1:

@@ -5,6 +5,7 @@ from .calls import Answer, collecting, guard_of, guarded
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
 from .protocol import INCARNATION, SEVERAL
 from .proxy import say_why
+from .times import in_ms
 from .values import Reference
 
 
@@ -50,7 +51,7 @@ class Together:
         nothing and fails: `together.must(together(alice).add(-5), ">=", 0)`"""
         if not isinstance(result, Part) or result.batch is not self:
             raise TypeError("pass what a call of the batch returned, not %r" % (result,))
-        self.calls[result.number]["must"] = {"be": be, "value": value}
+        self.calls[result.number]["must"] = {"be": be, "value": in_ms(value) if result._is_time else value}
         return result
 
     def add(self, proxy: Any, op: str, args: List[Any]) -> Part:

@@ -1,0 +1,87 @@
+"""Programs give times as seconds, timedelta or datetime, and get seconds back."""
+import asyncio
+import queue
+import time
+import unittest
+from datetime import date, datetime, timedelta, timezone
+from typing import Any
+
+import holdfast
+from holdfast import aio
+from holdfast.times import in_ms
+
+from .host import HOST, KEY
+
+HOUR = timedelta(hours=1)
+MOMENT = timedelta(milliseconds=1)
+
+
+class TimesTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.m = holdfast.Manager(HOST, KEY, lease=timedelta(seconds=20), patience=timedelta(minutes=1))
+        self.addCleanup(self.m.shutdown)
+
+    def assert_an_hour(self, seconds: Any) -> None:
+        self.assertTrue(3_500 < seconds <= 3_600.001, seconds)
+
+    def test_a_time_to_live_comes_back_in_seconds_however_it_was_given(self) -> None:
+        entries = self.m.dict(lasting=1)
+        for ttl in (3_600, HOUR, datetime.now() + HOUR, datetime.now(timezone(5 * HOUR)) + HOUR):
+            entries.put("a", 1, ttl=ttl)
+            self.assert_an_hour(entries.ttl("a"))
+        self.assertIsNone(entries.ttl("lasting"))
+
+    def test_pipelines_and_batches_answer_in_seconds(self) -> None:
+        entries = self.m.dict()
+        entries.put("a", 1, ttl=HOUR)
+        with self.m.pipeline() as later:
+            answers = [later(entries).ttl("a")]
+        with holdfast.batch(entries) as one:
+            answers.append(one.ttl("a"))
+        with self.m.batch() as together:
+            answers.append(together.must(together(entries).ttl("a"), "<=", 3_600))
+        for answer in answers + answers:
+            self.assert_an_hour(answer.result())
+
+    def test_tasks_get_seconds_too(self) -> None:
+        async def run() -> None:
+            async with aio.Manager(HOST, KEY, lease=timedelta(seconds=20)) as m:
+                entries = await m.dict()
+                await entries.put("a", 1, ttl=HOUR)
+                self.assert_an_hour(await entries.ttl("a"))
+                async with m.pipeline() as later:
+                    answer = later(entries).ttl("a")
+                self.assert_an_hour(await answer)
+                async with m.Condition() as ready:
+                    self.assertFalse(await ready.wait_for(bool, MOMENT))
+        asyncio.run(run())
+
+    def test_waits_leases_and_options_take_a_timedelta(self) -> None:
+        jobs = self.m.Queue()
+        jobs.put("later", delay=HOUR)
+        self.assertRaises(queue.Empty, jobs.get, timeout=MOMENT)
+        self.assertRaises(ValueError, jobs.get, timeout=-MOMENT)
+        self.assertEqual(holdfast.within(jobs, HOUR).delayed(), 1)
+        self.assertFalse(self.m.Event().wait(MOMENT))
+        ready = self.m.Condition()
+        with ready:
+            self.assertFalse(ready.wait_for(bool, MOMENT))
+        limiter = self.m.Limiter(1, per=HOUR)
+        self.assertEqual(limiter.describe()["per_ms"], 3_600_000)
+        self.assertEqual(limiter.change_options(per=2 * HOUR)["per_ms"], 7_200_000)
+
+    def test_a_job_is_planned_for_a_datetime_a_date_or_from_now(self) -> None:
+        plans = self.m.Schedule()
+        call: Any = {"object": "jobs", "op": "put", "args": [1]}
+        for moment, seconds in ((datetime(2200, 1, 1, tzinfo=timezone.utc), 7_258_118_400), (7e9, 7e9),
+                                (date(2200, 1, 1), datetime(2200, 1, 1).timestamp())):
+            plans.at("one", moment, call)
+            self.assertEqual(plans.job("one")["next_ms"], seconds * 1000)
+        plans.at("one", HOUR, call, time_limit=HOUR)
+        self.assert_an_hour(plans.job("one")["next_ms"] / 1000 - time.time())
+        self.assertEqual(plans.job("one")["time_limit_ms"], 3_600_000)
+        self.assertRaisesRegex(TypeError, "an interval", plans.every, "tick", datetime.now(), call)
+
+    def test_times_are_rounded_up_and_other_types_are_named(self) -> None:
+        self.assertEqual([in_ms(timedelta(microseconds=1)), in_ms(datetime(2000, 1, 1))], [1, 0])
+        self.assertRaisesRegex(TypeError, "a timedelta or a datetime, not str", in_ms, "60")
