@@ -52,7 +52,8 @@ public interface ObjectOperations {
 
   @Operation("Drops the object after ttl_ms milliseconds, from 1 ms to ten years. Calling this again restarts the "
       + "time. With idle=true every batch and call of its type's operations restarts it too, and the object stays "
-      + "as long as callers wait in it. The full time also starts again when the host restarts.")
+      + "as long as callers wait in it. The time goes on through restarts of the host; after one, an object with "
+      + "idle=true stays for a minute at least, or for its whole time if that is shorter.")
   Future<Void> expireAfter(long ttlMs, @Default("false") boolean idle);
 
   @Operation("Removes the expiry. Returns true if one was set.")

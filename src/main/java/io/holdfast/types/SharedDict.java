@@ -23,8 +23,7 @@ import java.util.Optional;
  *
  * <p>Entries can expire. No call sees an entry whose time is over. {@code set}, {@code update}, {@code put} and {@code
  * put_many} set a new time or none; {@code replace}, {@code compare_and_set}, {@code increment} and {@code at} keep the
- * time. After a restart of the host all times start again, in full: an entry can live longer than it should, but never
- * shorter.
+ * time. The times go on through restarts of the host.
  *
  * @param <K> the class of the keys
  * @param <V> the class of the values; {@link Value} for any value

@@ -9,8 +9,8 @@ import io.vertx.core.Future;
 /** Limits how often all callers together do something. */
 @SharedType(value = "limiter", doc = "Limits how often all callers together do something: however a window of per_ms "
     + "milliseconds is placed, at most limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, "
-    + "1 ms to 30 days. Nobody gives a permit back: it counts for per_ms and up to one hundredth longer, and after a "
-    + "restart of the host for this time again. Waiting callers are served in order of arrival.")
+    + "1 ms to 30 days. Nobody gives a permit back: it counts for per_ms and up to one hundredth longer, also through "
+    + "restarts of the host. Waiting callers are served in order of arrival.")
 public interface SharedLimiter {
 
   /**
