@@ -1684,16 +1684,16 @@ export interface Host {
       string; name: string; holder: string; operation: string; blocked: boolean; waited_ms: number; left_ms: number |
       null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string; type: string; state: 'stuck' | 'busy'
       | 'held' | 'calm'; items: number; leased: number; dead: number; max: number; takers: number; putters: number;
-      in_per_min: number; out_per_min: number; depths: number[] })[]; clients: ({ client: string; name: string;
-      language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number; silent_ms:
-      number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string; address:
-      string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms:
-      number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string;
-      objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: { used:
-      number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting: number;
-      delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } |
-      null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number;
-      ago_ms: number; latest: string })[] }>;
+      in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[]; clients: ({ client: string; name:
+      string; language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number;
+      silent_ms: number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string;
+      address: string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({
+      ago_ms: number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota:
+      string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
+      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting:
+      number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text:
+      string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
+      number; ago_ms: number; latest: string })[] }>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
