@@ -52,7 +52,8 @@ class TimesTest(unittest.TestCase):
                 async with m.pipeline() as later:
                     answer = later(entries).ttl("a")
                 self.assert_an_hour(await answer)
-                async with m.Condition() as ready:
+                ready = await m.Condition()
+                async with ready:
                     self.assertFalse(await ready.wait_for(bool, MOMENT))
         asyncio.run(run())
 

@@ -23,9 +23,9 @@ public sealed interface CommonFact {
   record ExpirySet(long ttlMs, boolean idle) implements CommonFact {
   }
 
-  /** The time of its expiry began then, by the wall clock. */
+  /** As {@link ExpirySet}, for a time that began then by the wall clock. */
   @SinceProtocol(3)
-  record ExpiryDated(long wallMs) implements CommonFact {
+  record ExpiryDated(long ttlMs, boolean idle, long wallMs) implements CommonFact {
   }
 
   /** The delays and times to live that have no date yet began then, by the wall clock. */

@@ -12,7 +12,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -64,6 +63,7 @@ final class CommonState {
       expiry = set;
       expiryDate = null;
     } else if (fact instanceof ExpiryDated dated) {
+      expiry = new ExpirySet(dated.ttlMs(), dated.idle());
       expiryDate = dated;
     } else if (fact instanceof ExpiryCleared) {
       expiry = null;
@@ -88,7 +88,7 @@ final class CommonState {
   Stream<CommonFact> snapshot() {
     Stream<CommonFact> seen = tokens == null ? Stream.empty()
         : tokens.entrySet().stream().map(entry -> new TokenSeen(entry.getKey(), entry.getValue()));
-    return Stream.concat(seen, Stream.<CommonFact>of(expiry, expiryDate).filter(Objects::nonNull));
+    return Stream.concat(seen, Stream.ofNullable(expiryDate == null ? expiry : expiryDate));
   }
 
   void describe(BiConsumer<String, Value> details) {

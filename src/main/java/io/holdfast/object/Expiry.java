@@ -46,7 +46,9 @@ public final class Expiry {
 
   /** Commits that the object expires, or no longer does. */
   void commit(CommonFact fact) {
-    turn.commitCommon(fact);
+    if (!(fact instanceof ExpirySet set && turn.commitDate(new ExpiryDated(set.ttlMs(), set.idle(), wallMs())))) {
+      turn.commitCommon(fact);
+    }
     begin();
   }
 
@@ -126,7 +128,7 @@ public final class Expiry {
     }
     waitedIn = waitsNow;
     if (isSet() && needsDate()) {
-      turn.commitDate(new ExpiryDated(beganWallMs()));
+      turn.commitDate(new ExpiryDated(live.common.expiry().ttlMs(), isIdle(), beganWallMs()));
     }
   }
 

@@ -207,12 +207,18 @@ final class Turn {
     }
   }
 
-  /** A date is never the reason for a call to fail: if the journal cannot take it now, a later turn brings another. */
-  void commitDate(CommonFact date) {
+  /**
+   * A date is never the reason for a call to fail: if the journal cannot take it now, a later turn brings another.
+   *
+   * @return whether it was committed
+   */
+  boolean commitDate(CommonFact date) {
     Journal journal = live.host.journal();
     if (journal.durable() && live.type.facts().isReadable(date, journal.protocol()) && journal.refusal(false) == null) {
       commitCommon(date);
+      return true;
     }
+    return false;
   }
 
   private void add(Object fact) {

@@ -6,7 +6,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.journal.CommonFact.Expired;
 import io.holdfast.journal.CommonFact.ExpiryCleared;
-import io.holdfast.journal.CommonFact.ExpirySet;
+import io.holdfast.journal.CommonFact.ExpiryDated;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
@@ -44,7 +44,7 @@ class ExpiryTest {
     assertThat(parked.failure()).isInstanceOf(ObjectGone.class).hasMessageContaining("has expired");
     assertThat(kit.callAnonymously("notes").failure()).isInstanceOf(ObjectGone.class)
         .hasMessageContaining("ask for the name again");
-    assertThat(kit.facts()).startsWith(new ExpirySet(1_000, false)).endsWith(new Expired());
+    assertThat(kit.facts()).containsExactly(new ExpiryDated(1_000, false, kit.clock().wallMs() - 1_000), new Expired());
   }
 
   @Test
@@ -74,7 +74,8 @@ class ExpiryTest {
     assertThat(kit.callAnonymously("never_expire").result()).isEqualTo(Value.of(true));
     kit.passTime(5_000);
     assertThat(kit.isDropped()).isFalse();
-    assertThat(kit.facts()).startsWith(new ExpirySet(1_000, false)).endsWith(new ExpiryCleared());
+    assertThat(kit.facts()).containsExactly(new ExpiryDated(1_000, false, kit.clock().wallMs() - 5_000),
+        new ExpiryCleared());
     assertThat(kit.timersSet()).isZero();
   }
 

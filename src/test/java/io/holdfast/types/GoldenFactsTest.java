@@ -32,7 +32,7 @@ class GoldenFactsTest {
     Map<Class<? extends SharedObject<?>>, List<Object>> facts = new LinkedHashMap<>();
     facts.put(LimiterObject.class, List.of(new LimiterObject.Taken(1, 2), new LimiterObject.Returned(1)));
     facts.put(DictObject.class, List.of(new CommonFact.Dated(1), new CommonFact.DatedKey("ttl", Value.of("a"), 2),
-        new CommonFact.ExpiryDated(3)));
+        new CommonFact.ExpiryDated(1_000, true, 3)));
     facts.put(QueueObject.class, List.of(new QueueFact.Named(7, "invoice-7", 1_000), new QueueFact.KeyFreed("a"),
         new QueueFact.KeyKept("a", 1_000), new QueueFact.NamedDead(1, "a", 0)));
     QueueFact.DeadJob dead = new QueueFact.DeadJob(1, 7, Optional.of("g"), Optional.of("boom"));

@@ -131,7 +131,7 @@ class KeptTimesTest {
     dict.callAnonymously("keys");
     dict.passTime(HOUR);
     dict.callAnonymously("keys");
-    assertThat(dict.facts()).as("not every use is written").hasSize(3);
+    assertThat(dict.facts()).as("not every use is written").hasSize(2);
     dict.passTime(90 * HOUR);
     for (ObjectKit next : fromLogAndSnapshot(dict, HOUR)) {
       assertEndsAfter(next.restartedAfter(0), 9 * HOUR);
