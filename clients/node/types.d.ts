@@ -177,6 +177,15 @@ export interface SharedBarrier extends SharedObject {
 
   /** Makes the barrier usable again and empty. Callers that wait fail with BrokenBarrierError. */
   reset(): Promise<void>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<BarrierOptions, 'parties' | 'timeout_ms'>>,
+  ): Promise<any>;
 }
 
 export interface BoundedSemaphoreOptions extends CommonOptions {
@@ -463,8 +472,8 @@ export interface LimiterOptions extends CommonOptions {
 /**
  * Limits how often all callers together do something: however a window of per_ms milliseconds is placed, at most
  * limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, 1 ms to 30 days. Nobody gives a
- * permit back: it counts for per_ms and up to one hundredth longer, and after a restart of the host for this time
- * again. Waiting callers are served in order of arrival.
+ * permit back: it counts for per_ms and up to one hundredth longer, also through restarts of the host. Waiting
+ * callers are served in order of arrival.
  */
 export interface SharedLimiter extends SharedObject {
   /**
@@ -481,6 +490,15 @@ export interface SharedLimiter extends SharedObject {
    * milliseconds there may be enough. Callers that wait in acquire come first.
    */
   tryAcquire(permits?: Integer): Promise<{ acquired: boolean; retry_after_ms: number }>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<LimiterOptions, 'limit' | 'per_ms'>>,
+  ): Promise<any>;
 }
 
 /**
@@ -830,6 +848,15 @@ export interface SharedPool<V = any> extends SharedObject {
       timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[]; named:
       any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
       })[]>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<PoolOptions, 'calls' | 'bytes' | 'workers' | 'patience_ms'>>,
+  ): Promise<any>;
 }
 
 export interface QueueOptions extends CommonOptions {
@@ -861,9 +888,12 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   acknowledgeMany(ids: readonly Integer[]): Promise<number[]>;
 
   /**
-   * Removes all items that can be taken now and all delayed ones. Returns how many. Leased items and dead letters
-   * stay.
+   * Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one that
+   * has it. Returns false if nothing was removed: a leased job stays with its worker.
    */
+  cancelJob(keyOrId: unknown): Promise<boolean>;
+
+  /** Removes all items that wait and all delayed ones. Returns how many. Leased items and dead letters stay. */
   clear(): Promise<number>;
 
   /** Removes all dead letters and returns how many there were. */
@@ -874,14 +904,22 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
 
   /**
    * Returns the dead letters with an id of at least from, the oldest first. Each has its id, its item, how often
-   * it was delivered, and the reason: released, lease_over or session_ended. They stay in the queue. Returns at
-   * most 10,000, and fewer if they are large.
+   * it was delivered, the reason (released, lease_over or session_ended), and the last error that fail was given.
+   * They stay in the queue. Returns at most 10,000, and fewer if they are large.
    */
   deadLetters(from?: Integer, most?: Integer): Promise<({ id: number; item: V; count: number; reason: 'released' |
-      'lease_over' | 'session_ended' })[]>;
+      'lease_over' | 'session_ended'; error?: string | null })[]>;
 
   /** Returns the number of items whose delay has not passed yet. */
   delayed(): Promise<number>;
+
+  /**
+   * Returns the delayed jobs with an id greater than after, by id. Pass the last id to get the next page. Returns
+   * at most 10,000, and fewer if they are large.
+   */
+  delayedJobs(after?: Integer, most?: Integer): Promise<({ id: number; item: V; state: 'waiting' | 'delayed' |
+      'leased' | 'dead'; key: string | null; group: string | null; count: number; left_ms: number | null; error: string
+      | null })[]>;
 
   /**
    * Removes and returns the next items without waiting, up to most; an empty list if there is none, even if the
@@ -890,7 +928,7 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   drain(most?: Integer): Promise<V[]>;
 
-  /** Returns true if no item can be taken now. */
+  /** Returns true if size is 0. */
   empty(): Promise<boolean>;
 
   /**
@@ -898,6 +936,13 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * if it was acknowledged or went back to the queue.
    */
   extend(id: Integer, leaseMs?: Integer): Promise<void>;
+
+  /**
+   * Ends a delivery with an error, which the job keeps until the next one, also as a dead letter. With retry the
+   * item goes back as by release, after delay_ms; without, it becomes a dead letter at once. Of an error of more
+   * than 4,000 characters the beginning and the end are kept. Fails as release does.
+   */
+  fail(id: Integer, error: string | Error, retry?: boolean, delayMs?: Integer): Promise<void>;
 
   /** Returns true if the queue holds maxsize items, leased and delayed ones included. Always false without maxsize. */
   full(): Promise<boolean>;
@@ -919,6 +964,14 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * does.
    */
   getNowait(): Promise<V>;
+
+  /**
+   * Returns the job with this key, which is text, or this id, which put_job returns; null if there is none, for
+   * example because it is done. Its state is waiting, delayed, leased or dead. A key finds the latest dead letter
+   * only if no other job has it. The id of a delivery or of a dead letter is not that of its job.
+   */
+  job(keyOrId: unknown): Promise<{ id: number; item: V; state: 'waiting' | 'delayed' | 'leased' | 'dead'; key:
+      string | null; group: string | null; count: number; left_ms: number | null; error: string | null } | null>;
 
   /** Waits until every item that was ever put is done. Returns true then, false if the wait ends first. */
   join(wait?: number | null): Promise<boolean>;
@@ -943,23 +996,40 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   /** Returns the number of items that are leased and not yet acknowledged. */
   leased(): Promise<number>;
 
+  /**
+   * Pauses the queue: callers that take or lease wait as if it had no items. Everything else goes on: items can be
+   * put, leases end, and delays pass. Returns false if it was paused already.
+   */
+  pause(): Promise<boolean>;
+
   /** Returns the next item without removing it. Fails with Empty if there is none. */
   peek(): Promise<V>;
 
   /**
-   * Returns the next items without removing them, in the order in which they will be taken. Returns at most
-   * 10,000, and fewer if they are large.
+   * Returns the next items without removing them, in the order in which they will be taken; those that wait for
+   * another of their group or key come last. Returns at most 10,000, and fewer if they are large.
    */
   peekMany(most?: Integer): Promise<V[]>;
 
   /**
    * Adds an item. Waits while the queue is full. With delay_ms, up to 365 days, the item can be taken only after
    * that time; it then takes the place of an item put at that moment, or in a priority queue its place among its
-   * equals. Until then it counts for maxsize and join. After a restart of the host the delay starts again, in
-   * full. Fails with Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a
-   * priority queue cannot order the item with its others.
+   * equals. Until then it counts for maxsize and join. The delay goes on through restarts of the host. Fails with
+   * Full if the wait ends first, ShutDown once the queue is shut down, and TypeError if a priority queue cannot
+   * order the item with its others.
    */
   put(item: V, wait?: number | null, delayMs?: Integer): Promise<void>;
+
+  /**
+   * Adds an item and returns its id as a job, or null if its key kept it out. Of the jobs of a group, one is
+   * leased at a time, the oldest first; one that is tried again keeps the others waiting. If another job has the
+   * key, if_taken decides. With refuse this one is not added. With again it runs after the other if that is
+   * leased, unless a job already waits for that. With replace it takes the place of the one that waits or is
+   * delayed, and runs after one that is leased. A key that is only kept always refuses. The group has at most
+   * 1,000 characters. Otherwise as put_unique.
+   */
+  putJob(item: V, key?: string | null, group?: string | null, delayMs?: Integer, ifTaken?: 'refuse' | 'again' |
+      'replace', keepKeyMs?: Integer, wait?: number | null): Promise<number | null>;
 
   /**
    * Adds items in their order, all of them or none. Waits until all fit. At most 10,000 at once and at most
@@ -992,6 +1062,12 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
   release(id: Integer, delayMs?: Integer): Promise<void>;
 
   /**
+   * Puts leased items that were not worked on back at the front, in their order, at most 10,000 at once. These
+   * deliveries do not count for max_deliveries. Returns the ids that were not the caller's any more.
+   */
+  releaseUntried(ids: readonly Integer[]): Promise<number[]>;
+
+  /**
    * Puts a dead letter back into the queue as a new item that was never delivered. Fails with KeyError if none has
    * this id, ValueError if its key is taken again, and otherwise as put_nowait does.
    */
@@ -1004,11 +1080,30 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   requeueDeadLetters(most?: Integer): Promise<number>;
 
+  /** Ends a pause. Returns false if the queue was not paused. */
+  resume(): Promise<boolean>;
+
   /**
-   * Moves the next item to the dead letters without returning it, so that an item that its readers cannot open
-   * does not stay in their way. Returns false if there is none. Fails with Denied for callers without a session.
+   * Ends the delay of a job and moves it to the front. It still waits for its group, and in a priority queue for
+   * smaller items. A dead job is requeued first, with a new id, which fails as requeue_dead_letter does. Returns
+   * false if there is no such job, or it is leased.
+   */
+  runNow(keyOrId: unknown): Promise<boolean>;
+
+  /**
+   * Moves an item that its readers cannot open to the dead letters, without returning it: the one that went back
+   * from the session's last call that took items, or else the next one. Returns false if it is not there. If
+   * several went back, returns false, and the session gets them one at a time to find out which it is. Fails with
+   * Denied for callers without a session.
    */
   setAside(): Promise<boolean>;
+
+  /**
+   * As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
+   * else the one at this position, from 0, of those that went back from its last call. The dead letter has the
+   * error.
+   */
+  setAsideOne(error: string, id?: Integer | null, position?: Integer): Promise<boolean>;
 
   /**
    * Shuts the queue down. From now on, and for callers that already wait, put fails with ShutDown, and get fails
@@ -1018,7 +1113,10 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    */
   shutdown(immediate?: boolean): Promise<void>;
 
-  /** Returns the number of items that can be taken now, without leased and delayed ones. */
+  /**
+   * Returns the number of items that wait, without leased and delayed ones. It includes those that wait for their
+   * group or key, or for the end of a pause.
+   */
   size(): Promise<number>;
 
   /**
@@ -1026,7 +1124,7 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * no dead letters, and with KeyError if none has this id.
    */
   takeDeadLetter(id?: Integer | null): Promise<{ id: number; item: V; count: number; reason: 'released' |
-      'lease_over' | 'session_ended' }>;
+      'lease_over' | 'session_ended'; error?: string | null }>;
 
   /**
    * Marks one item that was taken as done, for join. Acknowledging a leased item does this too, and so do clear, a
@@ -1040,6 +1138,15 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
    * remembers the contexts of its latest 10,000 traced items, in memory.
    */
   traceOf(id: Integer): Promise<any>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<QueueOptions, 'maxsize' | 'kind' | 'max_deliveries' | 'max_dead_letters'>>,
+  ): Promise<any>;
 }
 
 export interface RlockOptions extends CommonOptions {
@@ -1132,31 +1239,35 @@ export interface SharedRwlock extends SharedObject, ReadersAndWriter {
  * can plan the same job, and it still runs once each time. A call is {object, op, args}, for example {"object":
  * "jobs", "op": "put", "args": ["report"]}. Whoever plans it needs the permission to make it. Each run of a job is
  * one call, which is repeated under its number after a crash: so it takes effect once, if the host keeps its
- * object. A job never runs twice at the same time. A call that has no answer after a minute fails. Times are those
- * of the host's clock.
+ * object. A job never runs twice at the same time, even if it is planned anew meanwhile. A call fails if it has no
+ * answer within the time limit of its job, which is a minute unless you give one. If the object exists and has no
+ * such operation, or that takes other arguments, the job is refused. Times are those of the host's clock.
  */
 export interface SharedSchedule extends SharedObject {
   /**
    * Makes the call once, delay_ms from now, at most 10 years. Returns false and changes nothing if a job with this
-   * name waits to make the same call once. Otherwise as at.
+   * name waits to make the same call once. If that job runs now, the new one runs after it. Otherwise as at.
    */
-  after(name: string, delayMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+  after(name: string, delayMs: Integer, call: { object: string; op: string; args: unknown }, timeLimitMs?: Integer |
+      null): Promise<boolean>;
 
   /**
    * Makes the call once, at a time in milliseconds since 1970; at once if that has passed. The job is forgotten
    * when it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns
    * false and changes nothing if the same job waits already; another job with this name is replaced.
    */
-  at(name: string, timeMs: Integer, call: { object: string; op: string; args: unknown }): Promise<boolean>;
+  at(name: string, timeMs: Integer, call: { object: string; op: string; args: unknown }, timeLimitMs?: Integer |
+      null): Promise<boolean>;
 
   /**
    * Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
-   * month, day of the week. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
-   * runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as
-   * if the clocks had not changed. Otherwise as every.
+   * month, day of the week. If both kinds of days are given, a day of either counts. Also takes the forms of
+   * node-cron and Quartz, with the second first, and names such as @daily. The zone is one such as Europe/Berlin.
+   * If a change of the clocks skips a time, the job runs when they change; a time that comes twice counts once.
+   * But if the hour begins with *, the job goes on as if the clocks had not changed. Otherwise as every.
    */
   cron(name: string, expression: string, call: { object: string; op: string; args: unknown }, zone?: string,
-      missed?: 'once' | 'all' | 'skip'): Promise<boolean>;
+      missed?: 'once' | 'all' | 'skip', timeLimitMs?: Integer | null): Promise<boolean>;
 
   /**
    * Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed, the
@@ -1164,26 +1275,39 @@ export interface SharedSchedule extends SharedObject {
    * Returns false and changes nothing if the same job exists already; another job with this name is replaced.
    */
   every(name: string, everyMs: Integer, call: { object: string; op: string; args: unknown }, missed?: 'once' | 'all'
-      | 'skip'): Promise<boolean>;
+      | 'skip', timeLimitMs?: Integer | null): Promise<boolean>;
 
   /**
    * Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
-   * it has run, and the error of the last run if that failed. Fails with KeyError if there is no job with this
-   * name.
+   * it has run, the error of the last run if that failed, whether it is paused, and its time limit. Fails with
+   * KeyError if there is no job with this name.
    */
   job(name: string): Promise<{ name: string; call: { object: string; op: string; args: any }; when: string; next_ms:
-      number | null; running: boolean; runs: number; last_ms: number | null; error: string | null }>;
+      number | null; running: boolean; runs: number; last_ms: number | null; error: string | null; paused: boolean;
+      time_limit_ms: number }>;
 
   /**
    * Returns the jobs whose names come after the given one, sorted by name. Returns at most 10,000, and fewer if
    * they are large: go on after the last name.
    */
   jobs(after?: string, most?: Integer): Promise<({ name: string; call: { object: string; op: string; args: any };
-      when: string; next_ms: number | null; running: boolean; runs: number; last_ms: number | null; error: string | null
-      })[]>;
+      when: string; next_ms: number | null; running: boolean; runs: number; last_ms: number | null; error: string |
+      null; paused: boolean; time_limit_ms: number })[]>;
+
+  /**
+   * Pauses a job: it does not run until it is resumed, even if it is planned anew. A call that it makes now goes
+   * on. Returns false if it is paused already. Fails with KeyError if there is no job with this name.
+   */
+  pause(name: string): Promise<boolean>;
 
   /** Removes a job. A call that it makes now goes on. Returns false if there is no job with this name. */
   remove(name: string): Promise<boolean>;
+
+  /**
+   * Lets a paused job run again. Runs whose time has passed meanwhile count as missed. Returns false if it is not
+   * paused. Fails with KeyError if there is no job with this name.
+   */
+  resume(name: string): Promise<boolean>;
 
   /** Returns the number of jobs. */
   size(): Promise<number>;
@@ -1248,6 +1372,15 @@ export interface SharedSemaphore extends SharedObject, Exclusive {
 
   /** Returns the fencing token of the caller's hold, or null if it holds nothing. */
   token(): Promise<number | null>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<SemaphoreOptions, 'value'>>,
+  ): Promise<any>;
 }
 
 /**
@@ -1420,6 +1553,15 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
 
   /** Removes a subscription. Returns true if there was one. */
   unsubscribe(name: string): Promise<boolean>;
+
+  /**
+   * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
+   * and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails with
+   * BadArguments for an option that cannot change.
+   */
+  changeOptions(
+      options: Partial<Pick<TopicOptions, 'history' | 'history_bytes'>>,
+  ): Promise<any>;
 }
 
 export interface ValueOptions extends CommonOptions {
@@ -1542,15 +1684,16 @@ export interface Host {
       string; name: string; holder: string; operation: string; blocked: boolean; waited_ms: number; left_ms: number |
       null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string; type: string; state: 'stuck' | 'busy'
       | 'held' | 'calm'; items: number; leased: number; dead: number; max: number; takers: number; putters: number;
-      in_per_min: number; out_per_min: number; depths: number[] })[]; clients: ({ client: string; name: string;
-      language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number; silent_ms:
-      number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string; address:
-      string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms:
-      number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string;
-      objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: { used:
-      number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting: number;
-      delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } |
-      null })[] }>;
+      in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[]; clients: ({ client: string; name:
+      string; language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number;
+      silent_ms: number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string;
+      address: string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({
+      ago_ms: number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota:
+      string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
+      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting:
+      number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text:
+      string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
+      number; ago_ms: number; latest: string })[] }>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
@@ -1586,9 +1729,9 @@ export interface Host {
  * memory of one host until it is dropped or nobody has used it for the host's idle limit, one hour by default.
  */
 export interface Types {
-  array(name: string, options: ArrayOptions): SharedArray;
+  array(name: string, options?: ArrayOptions): SharedArray;
   array(options: ArrayOptions): SharedArray;
-  barrier(name: string, options: BarrierOptions): SharedBarrier;
+  barrier(name: string, options?: BarrierOptions): SharedBarrier;
   barrier(options: BarrierOptions): SharedBarrier;
   boundedSemaphore(name: string, options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
   boundedSemaphore(options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
@@ -1604,7 +1747,7 @@ export interface Types {
   joinableQueue<V = any>(options?: JoinableQueueOptions): SharedJoinableQueue<V>;
   latch(name: string, options?: LatchOptions): SharedLatch;
   latch(options?: LatchOptions): SharedLatch;
-  limiter(name: string, options: LimiterOptions): SharedLimiter;
+  limiter(name: string, options?: LimiterOptions): SharedLimiter;
   limiter(options: LimiterOptions): SharedLimiter;
   list<V = any>(name: string, options?: CommonOptions): SharedList<V>;
   list<V = any>(options?: CommonOptions): SharedList<V>;

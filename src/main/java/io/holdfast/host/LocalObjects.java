@@ -9,6 +9,7 @@ import io.holdfast.host.RestoredObject.Loaded;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.model.Names;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
@@ -177,6 +178,7 @@ final class LocalObjects {
       Supplier<SharedObject<?>> factory, EventLoop loop) {
     ObjectVerticle verticle;
     try {
+      HostNotes.requireReadable(options, (entry.lasts ? shared.journal() : shared.forgetting()).protocol());
       verticle = new ObjectVerticle(entry.name, shared.journal().newNumber(), type, options, factory.get(),
           entry.lasts, shared).on(loop);
     } catch (HoldfastException refused) {

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -266,6 +267,14 @@ public final class Router implements Routes {
       call(call);
       return call.answer();
     });
+  }
+
+  /** The type of the object or actor with this name; null if it is not known here. */
+  TypeModel typeOf(String name) {
+    LocalObject entry = objects.entry(name);
+    ObjectVerticle object = entry == null ? null : entry.verticle;
+    String actor = entry == null ? ActorNames.type(name) : null;
+    return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
   }
 
   /** Starts to accept calls, after the journal was read. */

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.CommonFact.ExpiryCleared;
+import io.holdfast.journal.format.CommonFact.ExpiryDated;
 import io.holdfast.journal.format.CommonFact.ExpirySet;
 import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.model.Guard;
@@ -22,6 +23,7 @@ final class CommonState {
   /** The highest seen, by lock, in the order of their first calls; null while there are none. */
   private Map<String, Long> tokens;
   private volatile ExpirySet expiry; // null while it does not end by itself; readable on any thread
+  private ExpiryDated expiryDate; // null while it has none
 
   /**
    * Whether the guard's token is higher than any seen of its lock, and so has to be remembered.
@@ -59,8 +61,13 @@ final class CommonState {
       tokens.put(seen.lock(), seen.token());
     } else if (fact instanceof ExpirySet set) {
       expiry = set;
+      expiryDate = null;
+    } else if (fact instanceof ExpiryDated dated) {
+      expiry = new ExpirySet(dated.ttlMs(), dated.idle());
+      expiryDate = dated;
     } else if (fact instanceof ExpiryCleared) {
       expiry = null;
+      expiryDate = null;
     } // Expired ends the object, and with it this
   }
 
@@ -73,10 +80,15 @@ final class CommonState {
     return expiry;
   }
 
+  /** When the time of that began; null if the journal does not know. */
+  ExpiryDated expiryDate() {
+    return expiryDate;
+  }
+
   Stream<CommonFact> snapshot() {
     Stream<CommonFact> seen = tokens == null ? Stream.empty()
         : tokens.entrySet().stream().map(entry -> new TokenSeen(entry.getKey(), entry.getValue()));
-    return expiry == null ? seen : Stream.concat(seen, Stream.of(expiry));
+    return Stream.concat(seen, Stream.ofNullable(expiryDate == null ? expiry : expiryDate));
   }
 
   void describe(BiConsumer<String, Value> details) {

@@ -4,6 +4,10 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.CommonFact.Dated;
+import io.holdfast.journal.format.CommonFact.DatedKey;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import java.util.function.Consumer;
@@ -20,7 +24,7 @@ final class LiveObject {
   /** Tells the object from earlier objects of the same name. */
   final long incarnation;
   final ObjectType type;
-  final DictValue options;
+  final ObjectOptions options;
   final SharedObject<?> object;
   final CommonState common = new CommonState();
   final ObjectEnvironment host;
@@ -36,7 +40,7 @@ final class LiveObject {
     this.name = name;
     this.incarnation = incarnation;
     this.type = type;
-    this.options = options;
+    this.options = new ObjectOptions(type, options);
     this.object = object;
     this.host = host;
     this.breakOff = breakOff;
@@ -52,6 +56,21 @@ final class LiveObject {
     }
     return new UsedObject(name, type.name(), nowMs, object.holdings().limit(most).toList(),
         (int) object.holdings().count(), parked.inOrder(), use, use == null ? 0 : nowMs - stillSinceMs);
+  }
+
+  /** Changes the state as a fact says that every object can have. */
+  void apply(CommonFact fact) {
+    if (fact instanceof CommonFact.OptionsChanged change) {
+      options.apply(change);
+      object.applyOptionsOf(type.create(change.options()));
+    } else if (fact instanceof Dated dated) {
+      object.keptTimes.forEach(times -> times.dateAll(dated.wallMs()));
+    } else if (fact instanceof DatedKey dated) {
+      object.keptTimes.stream().filter(times -> times.name().equals(dated.times()))
+          .forEach(times -> times.date(new KeptTimes.KeyDate(dated.key(), dated.wallMs())));
+    } else {
+      common.apply(fact);
+    }
   }
 
   boolean hasEnded() {
@@ -101,9 +120,13 @@ final class LiveObject {
   /** @throws Unavailable when not all hosts of the cluster have the version that can read this fact */
   void requireReadable(Object fact) {
     if (!type.facts().isReadable(fact, host.journal().protocol())) {
-      throw new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
-          + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
+      throw needsLaterVersion();
     }
+  }
+
+  static Unavailable needsLaterVersion() {
+    return new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
+        + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
   }
 
   static Broken broken(String why) {
@@ -114,6 +137,10 @@ final class LiveObject {
   void breakBecause(String why) {
     if (whyEnded == null) {
       breakOff.accept(broken(why));
+      if (object.serves) { // the cause may quote the state, so it is for callers only
+        host.lost(new Loss(name, type.name(), Loss.Outcome.FAILED, "turns", 1, 0, "The object is broken. Each call "
+            + "of it says why. Drop it to use its name again."));
+      }
     }
   }
 

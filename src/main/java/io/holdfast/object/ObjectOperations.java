@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The operations of every object, whatever its type. A type cannot declare operations with these names. */
+/**
+ * The operations of every object, whatever its type. A type cannot declare operations with these names, except for
+ * {@code change_options}: then callers get the type's own.
+ */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {
   /** The operations as declared here. */
@@ -48,12 +51,18 @@ public interface ObjectOperations {
   Future<Boolean> putBack(long call);
 
   @Operation("Drops the object after ttl_ms milliseconds, from 1 ms to ten years. Calling this again restarts the "
-      + "time. With idle=true every call of one of its type's operations restarts it too, and the object stays as long "
-      + "as callers wait in it. The full time also starts again when the host restarts.")
+      + "time. With idle=true every batch and call of its type's operations restarts it too, and the object stays "
+      + "as long as callers wait in it. The time goes on through restarts of the host; after one, an object with "
+      + "idle=true stays for a minute at least, or for its whole time if that is shorter.")
   Future<Void> expireAfter(long ttlMs, @Default("false") boolean idle);
 
   @Operation("Removes the expiry. Returns true if one was set.")
   Future<Boolean> neverExpire();
+
+  @Operation("Changes some of the object's options, all or none, and returns all its options. The object keeps what it "
+      + "has, and its waiting callers. 'create' finds it with the new values, and still with the earlier ones. Fails "
+      + "with BadArguments for an option that cannot change.")
+  Future<DictValue> changeOptions(DictValue options);
 
   /**
    * One call of a batch.

@@ -53,6 +53,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** The place of an object that nobody uses. */
   static final int NOT_IN_USE = -1;
 
+  private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final String CANCEL = "cancel"; // not kept: a repeat finds nothing to cancel
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
@@ -102,7 +103,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
       if (tracksUse) { // it may have waited in a copy of the log
         touch();
       }
-      expiry.begin();
+      object.serves = true;
+      expiry.resume();
+      if (turn.factNumber() == 0 && options().entries().get(HostNotes.IDLE_TTL) instanceof IntValue ttl) {
+        expiry.commit(new ExpirySet(ttl.value(), true));
+      }
       object.begins();
       sessions.enlistAll().forEach(ended -> endSession(ended, 0));
     });
@@ -188,6 +193,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (!live.hasEnded()) {
       parked.serve();
       expiry.turnEnds();
+      turn.reportLosses();
+      turn.dateTimes();
       if (placeInUse == NOT_IN_USE && (turn.hasParked() || object.tellsUse && object.isInUse())) {
         host.inUse(this, true);
       }
@@ -241,12 +248,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Null for {@link #RECEIVED}. */
   private OperationModel operationOf(Call call) {
     if (call instanceof JoinCall) {
+      expiry.used();
       return JoinCall.MODEL;
     }
     OperationModel own = live.type.model().find(call.operation());
     if (own != null) {
       expiry.used();
       return own;
+    } else if (call.operation().equals(BATCH)) {
+      expiry.used();
     }
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
     return common != null || call.operation().equals(RECEIVED) ? common
@@ -438,8 +448,18 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return live.type;
   }
 
+  /** The options that it was made with. Later changes are facts. */
   public DictValue options() {
-    return live.options;
+    return live.options.atCreation;
+  }
+
+  /**
+   * Checks that it is the object that somebody asks for with these options. Callable from any thread.
+   *
+   * @throws HoldfastException if an option has another value, and is not known to have had this one
+   */
+  public void requireOptions(DictValue wanted) {
+    live.options.requireHad(live.name, wanted);
   }
 
   /** Whether it is an instance of a plain class. */
@@ -623,9 +643,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** The end is a fact, the last one, and nobody hears of it before it is kept. */
   private void expire() {
+    boolean wasIdle = live.common.expiry().idle();
     turn.commitCommon(new Expired());
     turn.close();
-    leave("has expired");
+    // Nobody waits in an idle object. Clients know by these words that a call came late, and make the object again.
+    leave(wasIdle ? "has expired while it was idle: '" + live.name + "' is gone" : "has expired");
   }
 
   /** Ends the object, which frees its name. @param why as in "the object … was lost" */

@@ -134,7 +134,8 @@ public final class ObjectType {
 
   private static void requireNoneOfEveryObject(TypeModel model) {
     for (OperationModel operation : model.operations()) {
-      if (ObjectOperations.MODEL.find(operation.name()) != null) {
+      // classes that are older than change_options may have one of their own
+      if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")) {
         String method = operation.method() == null ? model.name() + "." + operation.name()
             : model.declaration().getName() + "." + operation.method().getName();
         throw new IllegalArgumentException(method + " cannot be an operation: every object already has one called '"
@@ -210,6 +211,12 @@ public final class ObjectType {
    */
   public DictValue completeOptions(DictValue given) {
     return options.complete(given);
+  }
+
+  /** Returns true if an option that every new object needs is not among these. */
+  @ApiStatus.Internal
+  public boolean lacksOptions(DictValue given) {
+    return options().stream().anyMatch(option -> option.absent() == null && given.get(option.name()) == null);
   }
 
   /** Makes a new object, with the options that {@link #completeOptions} returned. */

@@ -6,11 +6,14 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Changeable;
 import io.holdfast.model.ClientId;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
@@ -38,6 +41,8 @@ public abstract class SharedObject<F> {
   private List<WaitLine> linesToLookAt = List.of(); // few objects have any
   private Turn turn;
   boolean tellsUse;
+  boolean serves; // false while facts are replayed, and in a copy
+  List<KeptTimes> keptTimes = List.of(); // few objects have any
 
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
   public static SharedObject<?> ofPlain(Object instance) {
@@ -92,8 +97,9 @@ public abstract class SharedObject<F> {
   }
 
   /**
-   * Called once, in a turn of its own, after the object was created or its facts were replayed. Start timers here. Time
-   * without a host does not count, so leases and expiries start again with their full time.
+   * Called once, in a turn of its own, after the object was created or its facts were replayed. Start timers here. A
+   * lease should start again in full, because its holder could not extend it meanwhile. For a time that has to go on
+   * where it was, put its end by {@link #wallMs} into a fact.
    */
   protected void begins() {
   }
@@ -183,6 +189,50 @@ public abstract class SharedObject<F> {
     }
   }
 
+  /**
+   * Options are about to change. Like an operation, this decides: it may refuse by throwing, or else commit facts.
+   *
+   * @param changed a new, empty object of this class with the new options, which its constructor has checked
+   */
+  @ApiStatus.Internal
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+  }
+
+  /**
+   * Takes over the options that are marked {@link Changeable}. The rules of {@link #apply} hold: it also runs in a
+   * replay, where it comes before the facts of a snapshot. It is never undone. Waiting callers are served afterwards.
+   *
+   * @param changed as above
+   */
+  @ApiStatus.Internal
+  protected void applyOptionsOf(SharedObject<?> changed) {
+  }
+
+  /**
+   * Tells the operator that the object has dropped something that no caller has received or asked to remove. May be
+   * called anywhere in a turn, also in {@link #apply}: it counts neither in a replay nor if the facts are undone.
+   *
+   * @param what a constant in the plural, because it labels a metric: {@code dead letters}
+   * @param why sentences with the cause and the next step. No items or arguments: whoever sees the overview or the
+   *     log reads them
+   */
+  @ApiStatus.Internal
+  protected final void reportDropped(long count, String what, String why) {
+    report(Loss.Outcome.DROPPED, count, what, why);
+  }
+
+  /** As {@link #reportDropped}, for one thing that the object has failed to do by itself. @param what {@code runs} */
+  @ApiStatus.Internal
+  protected final void reportFailed(String what, String why) {
+    report(Loss.Outcome.FAILED, 1, what, why);
+  }
+
+  private void report(Loss.Outcome outcome, long count, String what, String why) {
+    if (serves && count > 0) {
+      turn.lost(new Loss(turn.live().name, turn.live().type.name(), outcome, what, count, 0, why));
+    }
+  }
+
   /** The object was dropped or its host stops: give back resources outside Holdfast. */
   protected void closed() {
   }
@@ -190,6 +240,12 @@ public abstract class SharedObject<F> {
   /** Applies the fact at once. It is journaled with this turn, and no answer leaves before the journal has kept it. */
   protected final void commit(F fact) {
     turn.commit(fact);
+  }
+
+  /** False while some hosts of the cluster cannot read this fact. */
+  @ApiStatus.Internal
+  protected final boolean canCommit(F fact) {
+    return turn.live().type.facts().isReadable(fact, turn.live().host.journal().protocol());
   }
 
   /** Opens a line of waiting callers. They are served in order of arrival while the condition holds. */
@@ -270,6 +326,18 @@ public abstract class SharedObject<F> {
     return turn.after(delayMs, action);
   }
 
+  /** Lets these times go on through restarts. To be called in the constructor. */
+  @ApiStatus.Internal
+  protected final void keep(KeptTimes times) {
+    keptTimes = Stream.concat(keptTimes.stream(), Stream.of(times)).toList();
+  }
+
+  /** Whether the object outlives its host. */
+  @ApiStatus.Internal
+  protected final boolean isDurable() {
+    return turn.live().host.journal().durable();
+  }
+
   /** As {@link Clock#wallMs}. */
   protected final long wallMs() {
     return turn.live().host.clock().wallMs();
@@ -284,6 +352,18 @@ public abstract class SharedObject<F> {
   protected final void connect(String session, Consumer<AsyncResult<String>> connected) {
     ObjectEnvironment host = turn.live().host;
     host.client().connect(session).onComplete(done -> host.run(() -> turn.next(() -> connected.accept(done))));
+  }
+
+  /** As {@link ObjectClient#requireFit}. */
+  @ApiStatus.Internal
+  protected final void requireFit(ObjectCall call) {
+    turn.live().host.client().requireFit(call);
+  }
+
+  /** Refuses the operation now if it could not commit this fact later. */
+  @ApiStatus.Internal
+  protected final void requireCommittable(F fact) {
+    turn.live().requireReadable(fact);
   }
 
   /**

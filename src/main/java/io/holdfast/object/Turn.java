@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.TurnRecord;
@@ -11,6 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -50,6 +52,7 @@ final class Turn {
   private Call undoable; // the call whose facts can be undone; null for none
   private boolean changedBefore; // it had made facts before these
   private int factsBefore; // of the turn
+  private int lossesBefore; // likewise
   private List<Runnable> undos; // of its facts, in their order; null for none
   private List<BooleanSupplier> removed; // how to put back what they removed, in their order; null for nothing
   private boolean removedInBatch; // then not all that they removed was for the caller
@@ -58,6 +61,7 @@ final class Turn {
   private long factNumber; // of the object's latest fact
   private List<Object> facts = new ArrayList<>(1);
   private final TurnAnswers answers;
+  private List<Loss> losses; // null for none
   private Future<Void> lastKept = Future.succeededFuture();
   private Feed feed; // null while nobody watches
 
@@ -189,7 +193,32 @@ final class Turn {
     if (passed != null) {
       passed.changesState();
     }
-    live.common.apply(fact);
+    live.apply(fact);
+  }
+
+  /** Commits when the {@link KeptTimes} without a date began. */
+  void dateTimes() {
+    List<KeptTimes> all = live.object.keptTimes;
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).hasUndated()) {
+        commitDate(new CommonFact.Dated(live.host.clock().wallMs()));
+        return;
+      }
+    }
+  }
+
+  /**
+   * A date is never the reason for a call to fail: if the journal cannot take it now, a later turn brings another.
+   *
+   * @return whether it was committed
+   */
+  boolean commitDate(CommonFact date) {
+    Journal journal = live.host.journal();
+    if (journal.durable() && live.type.facts().isReadable(date, journal.protocol()) && journal.refusal(false) == null) {
+      commitCommon(date);
+      return true;
+    }
+    return false;
   }
 
   private void add(Object fact) {
@@ -202,6 +231,20 @@ final class Turn {
     }
   }
 
+  /** Notes what the object has lost in this turn. It does not count if the facts are undone. */
+  void lost(Loss loss) {
+    losses = losses == null ? new ArrayList<>(1) : losses;
+    losses.add(loss);
+  }
+
+  /** Nothing of the turn can be undone any more: tells the operator what was lost. */
+  void reportLosses() {
+    if (losses != null) {
+      losses.forEach(live.host::lost);
+      losses = null;
+    }
+  }
+
   // ---------------------------------------------------------------- and can be undone
 
   /** From here to {@link #endUndoable}, the facts of the present call can be undone. */
@@ -210,6 +253,7 @@ final class Turn {
     undoable = current;
     changedBefore = current.madeFacts();
     factsBefore = facts.size();
+    lossesBefore = losses == null ? 0 : losses.size();
   }
 
   void endUndoable() {
@@ -274,6 +318,9 @@ final class Turn {
     removed = null;
     if (all == null) {
       return;
+    }
+    if (losses != null) {
+      losses.subList(Math.min(lossesBefore, losses.size()), losses.size()).clear();
     }
     for (int i = all.size() - 1; i >= 0; i--) {
       Object fact = facts.remove(facts.size() - 1);

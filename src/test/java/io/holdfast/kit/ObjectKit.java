@@ -15,6 +15,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.Loss;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -67,6 +68,7 @@ public final class ObjectKit implements AutoCloseable {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final Queue<Runnable> work = new ArrayDeque<>();
   private final List<KitCall> answered = new ArrayList<>();
+  private final List<Loss> losses = new ArrayList<>();
   private final Map<String, Runnable> onAnswer = new HashMap<>();
   private boolean tasksHeld;
   private boolean workHeld;
@@ -114,6 +116,11 @@ public final class ObjectKit implements AutoCloseable {
     return new ObjectKit(type, complete, type.create(complete), new ObjectLimits(), List.of(), INCARNATION);
   }
 
+  /** @param complete all options, and what a host notes among them */
+  public static ObjectKit withNotes(ObjectType type, DictValue complete) {
+    return new ObjectKit(type, complete, type.create(complete), new ObjectLimits(), List.of(), INCARNATION);
+  }
+
   public static ObjectKit of(ObjectType type, ObjectLimits limits, Object... options) {
     DictValue complete = type.completeOptions(DictValue.of(options));
     return new ObjectKit(type, complete, type.create(complete), limits, List.of(), INCARNATION);
@@ -131,6 +138,22 @@ public final class ObjectKit implements AutoCloseable {
    */
   public ObjectKit restarted() {
     return restartedAs(type);
+  }
+
+  /** The same after so long without a host; negative if the wall clock of the next host is behind. */
+  public ObjectKit restartedAfter(long downMs) {
+    return restartedFrom(allFacts(), downMs);
+  }
+
+  /** The same from a snapshot. */
+  public ObjectKit restoredAfter(long downMs) {
+    return restartedFrom(Replay.snapshot(runtime).stream()
+        .map(fact -> type.facts().decode(type.facts().encode(fact))).toList(), downMs);
+  }
+
+  private ObjectKit restartedFrom(List<Object> facts, long downMs) {
+    return new ObjectKit(type, runtime.options(), type.create(runtime.options()), limits, facts, lastToken, client,
+        clock.wallMs() + downMs);
   }
 
   /** The same on a host that has another class under the type's name. */
@@ -325,6 +348,11 @@ public final class ObjectKit implements AutoCloseable {
     return journal.facts();
   }
 
+  /** What the object has reported as dropped or failed, the earliest first. */
+  public List<Loss> losses() {
+    return losses;
+  }
+
   public RecordingJournal journal() {
     return journal;
   }
@@ -370,6 +398,10 @@ public final class ObjectKit implements AutoCloseable {
     Deque<Object> taken = new ArrayDeque<>();
     List<Object> facts = allFacts();
     for (Object fact : facts.subList(0, Math.min(facts.size(), MOST_FACTS_TAKEN_BACK))) {
+      if (fact instanceof CommonFact.OptionsChanged change) { // which nothing takes back
+        Replay.applyOptions(rebuilt, type.create(change.options()));
+        undos.clear();
+      }
       if (fact instanceof CommonFact) {
         continue; // the type knows nothing of it
       }
@@ -466,6 +498,11 @@ public final class ObjectKit implements AutoCloseable {
     @Override
     public boolean shortOfMemory() {
       return shortOfMemory || memoryLasts-- <= 0;
+    }
+
+    @Override
+    public void lost(Loss loss) {
+      losses.add(loss);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.holdfast.journal.format;
 
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -7,8 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
  * own type, and are part of its snapshot.
  */
 @ApiStatus.Internal
-public sealed interface CommonFact
-    permits CommonFact.TokenSeen, CommonFact.ExpirySet, CommonFact.ExpiryCleared, CommonFact.Expired {
+public sealed interface CommonFact {
 
   /** A call has shown a new highest fencing token of this lock. */
   record TokenSeen(String lock, long token) implements CommonFact {
@@ -22,11 +23,31 @@ public sealed interface CommonFact
   record ExpirySet(long ttlMs, boolean idle) implements CommonFact {
   }
 
+  /** As {@link ExpirySet}, for a time that began then by the wall clock. */
+  @SinceProtocol(3)
+  record ExpiryDated(long ttlMs, boolean idle, long wallMs) implements CommonFact {
+  }
+
+  /** The delays and times to live that have no date yet began then, by the wall clock. */
+  @SinceProtocol(3)
+  record Dated(long wallMs) implements CommonFact {
+  }
+
+  /** In a snapshot: the same for one of them. */
+  @SinceProtocol(3)
+  record DatedKey(String times, Value key, long wallMs) implements CommonFact {
+  }
+
   /** The object no longer expires. */
   record ExpiryCleared() implements CommonFact {
   }
 
   /** The object has expired. This is always its last fact. */
   record Expired() implements CommonFact {
+  }
+
+  /** The object has these options from now on: all of them, also those that stay. */
+  @SinceProtocol(3)
+  record OptionsChanged(DictValue options) implements CommonFact {
   }
 }
