@@ -3,7 +3,7 @@ package io.holdfast.bench;
 import com.sun.management.OperatingSystemMXBean;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;

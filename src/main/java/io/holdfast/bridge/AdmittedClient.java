@@ -6,7 +6,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.host.Host;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.HandoffBatch;

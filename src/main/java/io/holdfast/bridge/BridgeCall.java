@@ -2,7 +2,7 @@ package io.holdfast.bridge;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.FrameMemory;
+import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.MalformedValue;

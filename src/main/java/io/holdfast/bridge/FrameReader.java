@@ -4,7 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.host.FrameMemory;
+import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
 import io.netty.buffer.ByteBuf;

@@ -3,7 +3,7 @@ package io.holdfast.bridge;
 import io.holdfast.access.Users;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;

@@ -4,7 +4,7 @@ import io.holdfast.access.Principal;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.FrameMemory;
+import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.model.Call;
 import io.holdfast.object.HandoffBatch;
 import java.util.ArrayDeque;

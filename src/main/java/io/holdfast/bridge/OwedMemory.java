@@ -1,7 +1,7 @@
 package io.holdfast.bridge;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.host.FrameMemory;
+import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.host.HostOperations;
-import io.holdfast.host.JournalExport;
+import io.holdfast.host.backup.JournalExport;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.tools.ExportLine.EndLine;

@@ -2,7 +2,7 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.holdfast.host.JournalImport;
+import io.holdfast.host.backup.JournalImport;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.format.FactCodec;

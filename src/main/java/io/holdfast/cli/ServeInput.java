@@ -5,7 +5,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.host.TrialCreation;
+import io.holdfast.host.objects.TrialCreation;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.object.ObjectType;
 import io.holdfast.python.Template;

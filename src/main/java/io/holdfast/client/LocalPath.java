@@ -1,9 +1,9 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.ClientInfo;
 import io.holdfast.host.Host;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
 

@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.host.hazelcast.ClusterConfig;
+import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.NodeDiscovery;
 import io.holdfast.wire.ClusterIdentity;

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.host.hazelcast.ClusterMembers;
 import java.nio.charset.StandardCharsets;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Options of a {@link Host}. By default it has the built-in types and keeps its objects in memory.
@@ -155,7 +156,8 @@ public final class HostOptions {
     return this;
   }
 
-  Supplier<Future<List<String>>> getReload() {
+  @ApiStatus.Internal
+  public Supplier<Future<List<String>>> getReload() {
     return reload;
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.host.monitor.TypeMeter;
 import io.holdfast.journal.JournalLoad;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Clock;

@@ -1,7 +1,9 @@
 package io.holdfast.host;
 
 import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.host.link.BusTransport;
+import io.holdfast.host.link.ContextClock;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.vertx.core.Vertx;

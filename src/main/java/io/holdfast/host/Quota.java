@@ -4,6 +4,7 @@ import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
 import io.holdfast.object.QuotaAccount;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How much some objects may have together: those whose names match a pattern, or those that a user has created. An
@@ -70,11 +71,13 @@ public final class Quota {
   }
 
   /** @param creator null if no user has created the object */
-  boolean covers(String name, String creator) {
+  @ApiStatus.Internal
+  public boolean covers(String name, String creator) {
     return names == null ? user.equals(creator) : names.matches(name);
   }
 
-  void limit(QuotaAccount account) {
+  @ApiStatus.Internal
+  public void limit(QuotaAccount account) {
     account.limit(objects, items, bytes);
   }
 

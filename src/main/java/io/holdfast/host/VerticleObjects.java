@@ -1,6 +1,8 @@
 package io.holdfast.host;
 
 import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.routing.Router;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;

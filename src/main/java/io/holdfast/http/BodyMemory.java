@@ -1,6 +1,6 @@
 package io.holdfast.http;
 
-import io.holdfast.host.FrameMemory;
+import io.holdfast.host.monitor.FrameMemory;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;

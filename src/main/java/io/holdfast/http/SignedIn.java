@@ -1,7 +1,7 @@
 package io.holdfast.http;
 
 import io.holdfast.access.Principal;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Somebody who signs in, with a browser or a program. {@link SignIns} begins and ends it. Thread-safe. */

@@ -2,7 +2,6 @@ package io.holdfast.types;
 
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.KeptTimes;
-import io.holdfast.types.Lifetimes.Lifetime;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

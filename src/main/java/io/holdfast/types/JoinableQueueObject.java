@@ -1,6 +1,5 @@
 package io.holdfast.types;
 
-import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.value.Value;

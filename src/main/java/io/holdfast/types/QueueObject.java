@@ -1,6 +1,5 @@
 package io.holdfast.types;
 
-import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Changeable;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.EveryType;
 import io.holdfast.host.KeptHost;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;

@@ -7,7 +7,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.ClientInfo;
+import io.holdfast.host.session.ClientInfo;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
 import io.holdfast.types.SharedLock;

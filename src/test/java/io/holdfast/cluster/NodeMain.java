@@ -5,7 +5,7 @@ import io.holdfast.host.Cluster;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * One run: a host, clients that use it, and kills, all drawn from a seed. What the machine does in between is not, so a
  * seed says how a failure came about, and need not bring it back.
  */
-final class CrashRun {
+public final class CrashRun {
   private static final long PROGRESS_MS = 10_000;
   private static final long DEADLINE_S = 120;
   /** A lease that is longer than any chain of kills: a session that is lost is lost by the host. */
@@ -40,7 +40,7 @@ final class CrashRun {
   private static final int READERS = 3;
 
   /** Makes what the clients use. */
-  interface Kind {
+  public interface Kind {
     /** @param random draws what happens @param log receives a line about it */
     Victim open(Vertx vertx, Path directory, List<String> arguments, Random random, Consumer<String> log)
         throws IOException;

@@ -10,6 +10,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.hazelcast.ClusterConfig;
+import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;

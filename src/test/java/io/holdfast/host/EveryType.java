@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.session.Session;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;

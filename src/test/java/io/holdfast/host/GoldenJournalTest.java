@@ -2,6 +2,9 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.backup.JournalExport;
+import io.holdfast.host.backup.JournalImport;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.tools.ExportReader;

@@ -2,6 +2,8 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;

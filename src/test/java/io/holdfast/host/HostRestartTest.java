@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;

@@ -20,6 +20,7 @@ import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
+import io.holdfast.host.session.Session;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ActorUse;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.FactCodec;

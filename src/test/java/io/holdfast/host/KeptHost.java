@@ -1,7 +1,8 @@
 package io.holdfast.host;
 
-import io.holdfast.journal.JournalOptions;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;

@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;

@@ -4,6 +4,8 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;

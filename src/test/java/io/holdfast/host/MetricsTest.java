@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.host.monitor.TypeMeter;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;

@@ -11,6 +11,7 @@ import io.holdfast.client.TestWorker;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.session.Session;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;

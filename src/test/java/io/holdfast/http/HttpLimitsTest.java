@@ -3,8 +3,8 @@ package io.holdfast.http;
 import static io.holdfast.http.Program.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.http.Program.Answer;
-import io.holdfast.host.FrameMemory;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;

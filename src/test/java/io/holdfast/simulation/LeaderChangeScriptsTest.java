@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations.Created;
-import io.holdfast.host.Session;
+import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.DictValue;

@@ -1,6 +1,6 @@
 package io.holdfast.simulation;
 
-import io.holdfast.host.Role;
+import io.holdfast.host.cluster.Role;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.function.Consumer;

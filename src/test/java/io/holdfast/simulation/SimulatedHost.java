@@ -4,7 +4,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
-import io.holdfast.host.Role;
+import io.holdfast.host.cluster.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,0 +1,313 @@
+package io.holdfast.host.backup;
+
+import io.holdfast.actor.StoredActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.objects.ReplayedState;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.tools.BadExport;
+import io.holdfast.journal.tools.ExportLine;
+import io.holdfast.journal.tools.ExportLine.AnswerLine;
+import io.holdfast.journal.tools.ExportLine.DropLine;
+import io.holdfast.journal.tools.ExportLine.EndLine;
+import io.holdfast.journal.tools.ExportLine.FactLine;
+import io.holdfast.journal.tools.ExportLine.HeaderLine;
+import io.holdfast.journal.tools.ExportLine.ObjectLine;
+import io.holdfast.journal.tools.ExportLine.ProgressLine;
+import io.holdfast.journal.tools.ExportLine.SessionLine;
+import io.holdfast.journal.tools.ExportLine.TypeLine;
+import io.holdfast.journal.tools.ExportReader;
+import io.holdfast.journal.tools.JournalBuilder;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.ObjectType;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.ValueJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Makes a journal from an export. It checks every line, and applies the changes of objects whose types are known. The
+ * journal becomes visible to hosts only when the whole export was imported.
+ */
+@ApiStatus.Internal
+public final class JournalImport {
+  private static final int LONGEST_SESSION = 200;
+  private static final int LONGEST_SECRET = 1024;
+
+  private final ReplayedState state;
+  private final ExportReader in;
+  private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
+  private final Set<String> sessions = new HashSet<>();
+  private final Set<Long> incarnations = new HashSet<>();
+  private HeaderLine header;
+  private JournalBuilder out;
+
+  // the object whose lines are being read
+  private ObjectLine object; // null before the first
+  private final List<Progress> progress = new ArrayList<>();
+  private final List<Long> latest = new ArrayList<>();
+  private final List<Answer> kept = new ArrayList<>();
+  private boolean begun; // it is in the journal: facts follow
+  private ObjectRuntime applied; // null when its type is not known
+
+  private String lastDrop = "";
+  private long lastDropCall = -1;
+  private String lastSession = "";
+  private long objects;
+  private long facts;
+  private long answers;
+  private long drops;
+
+  /** @param types the known types; the changes of other types are copied unchecked */
+  public JournalImport(Collection<ObjectType> types, ExportReader in) {
+    this.state = ReplayedState.withoutHost(types);
+    this.in = in;
+  }
+
+  /**
+   * Reads the export and makes the journal.
+   *
+   * @param directory where to make the journal, as in {@link JournalOptions#getDirectory}
+   * @throws BadExport if a line is wrong
+   * @throws BadJournal if the journal cannot be made there
+   */
+  public EndLine run(Path directory) throws IOException {
+    header = header();
+    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers())) {
+      out = builder;
+      ExportLine line = types();
+      line = sessions(line);
+      line = drops(line);
+      while (!(line instanceof EndLine end)) {
+        take(line);
+        line = in.next();
+      }
+      endObject();
+      EndLine counted = new EndLine(objects, facts, sessions.size(), answers, drops);
+      if (!counted.equals(end)) {
+        throw in.bad("lines are missing: the last line counts " + end + ", but there were " + counted);
+      } else if (!in.atEnd()) {
+        throw new BadExport(in.line() + 1, "nothing may follow the line {\"end\":…}");
+      }
+      out.finish();
+      return end;
+    }
+  }
+
+  private HeaderLine header() throws IOException {
+    if (!(in.next() instanceof HeaderLine first)) {
+      throw in.bad("an export begins with the line {\"holdfast\":\"export\",…}");
+    } else if (first.node().isEmpty() || first.node().length() > LONGEST_SESSION) {
+      throw in.bad("'node' must be a text of 1 to " + LONGEST_SESSION + " characters");
+    } else if (first.numbers() >= 1L << 53) {
+      throw in.bad("'numbers' must be below 2^53");
+    }
+    return first;
+  }
+
+  private ExportLine types() throws IOException {
+    ExportLine line = in.next();
+    while (line instanceof TypeLine type) {
+      if (schema.put(type.name(), type.facts()) != null) {
+        throw in.bad("the type '" + type.name() + "' already has a line");
+      }
+      line = in.next();
+    }
+    state.types().codecs().forEach((name, codec) -> schema.put(name, JournalBuilder.schemaOf(codec)));
+    out.schema(schema);
+    return line;
+  }
+
+  private ExportLine sessions(ExportLine first) throws IOException {
+    ExportLine line = first;
+    while (line instanceof SessionLine session) {
+      String id = session.opened().session();
+      if (id.compareTo(lastSession) <= 0 || id.length() > LONGEST_SESSION) {
+        throw in.bad("the ids of sessions must be sorted, unique and at most " + LONGEST_SESSION + " characters long");
+      } else if (session.opened().secret().length == 0 || session.opened().secret().length > LONGEST_SECRET) {
+        throw in.bad("'secret' must have 1 to " + LONGEST_SECRET + " bytes");
+      } else if (session.opened().leaseMs() == 0) {
+        throw in.bad("'lease_ms' must be 1 or more, because a session without a lease ends with its host");
+      }
+      requireSessions();
+      lastSession = id;
+      sessions.add(id);
+      out.add(session.opened());
+      line = in.next();
+    }
+    return line;
+  }
+
+  private void requireSessions() {
+    if (!header.sessions()) {
+      throw in.bad("the first line says that the export has no sessions, drops and answers");
+    }
+  }
+
+  private ExportLine drops(ExportLine first) throws IOException {
+    ExportLine line = first;
+    while (line instanceof DropLine drop) {
+      String id = drop.caller().session();
+      int order = id.compareTo(lastDrop);
+      if (!sessions.contains(id)) {
+        throw in.bad("the session of this drop has no line of its own before");
+      } else if (order < 0 || order == 0 && drop.caller().callId() <= lastDropCall) {
+        throw in.bad("drops must be unique and sorted by session and call");
+      }
+      lastDrop = id;
+      lastDropCall = drop.caller().callId();
+      drops++;
+      out.add(new KeptDrop(drop.caller()));
+      line = in.next();
+    }
+    return line;
+  }
+
+  // ---------------------------------------------------------------- objects
+
+  private void take(ExportLine line) throws IOException {
+    if (line instanceof ObjectLine next) {
+      begin(next);
+    } else if (object == null || !(line instanceof FactLine) && begun
+        || !(line instanceof FactLine || line instanceof ProgressLine || line instanceof AnswerLine)) {
+      throw in.bad("this line is out of order; the order is: header, types, sessions, drops, then for each object its "
+          + "own line, its progress, its answers and its facts");
+    } else if (line instanceof ProgressLine progressed) {
+      take(progressed);
+    } else if (line instanceof AnswerLine answered) {
+      take(answered.answer());
+    } else {
+      take((FactLine) line);
+    }
+  }
+
+  private void begin(ObjectLine next) throws IOException {
+    Made made = next.made();
+    try {
+      Names.requireValid(made.object());
+      if (isActor(made)) {
+        ActorNames.key(made.object());
+      }
+    } catch (BadArguments e) {
+      throw in.bad(e.getMessage());
+    }
+    if (object != null && made.object().compareTo(object.made().object()) <= 0) {
+      throw in.bad("objects must be unique and sorted by name, but '" + made.object() + "' follows '"
+          + object.made().object() + "'");
+    } else if (made.incarnation() < 1 || made.incarnation() > header.numbers()
+        || !incarnations.add(made.incarnation())) {
+      throw in.bad("'incarnation' must be unique, and 1 to 'numbers' of the first line, " + header.numbers());
+    } else if (!schema.containsKey(made.type())) {
+      throw in.bad("no type is called '" + made.type() + "'; name its class (--classpath, --deploy), or add its line "
+          + "{\"type\":…}");
+    }
+    endObject();
+    objects++;
+    object = next;
+  }
+
+  private void take(ProgressLine line) {
+    Progress one = line.progress();
+    if (!kept.isEmpty()) {
+      throw in.bad("the progress of an object must come before its answers");
+    } else if (one.session().isEmpty() || one.session().length() > LONGEST_SESSION
+        || progress.stream().anyMatch(before -> before.session().equals(one.session()))) {
+      throw in.bad("'progress' must be the id of a session, at most " + LONGEST_SESSION
+          + " characters long and unique for the object");
+    }
+    progress.add(one);
+    latest.add(line.latest());
+  }
+
+  private static boolean isActor(Made made) {
+    return made.type().equals(StoredActor.type().name());
+  }
+
+  private void take(Answer answer) {
+    if (!answer.session().equals(Caller.OF_MESSAGES)) {
+      requireSessions();
+    }
+    if (progress.stream().noneMatch(one -> one.session().equals(answer.session()))) {
+      throw in.bad("the session of this answer has no line {\"progress\":…} for this object");
+    }
+    answers++;
+    kept.add(answer);
+  }
+
+  private void take(FactLine fact) throws IOException {
+    beginFacts();
+    facts++;
+    if (applied != null) {
+      requireReadable(fact);
+      applied.replay(List.of(fact.encoded()));
+      HoldfastException broken = applied.whyEnded();
+      if (broken != null) {
+        throw in.bad(broken.getMessage());
+      }
+    } else if (!schema.get(object.made().type()).containsKey(name(fact))) {
+      throw in.bad("the type '" + object.made().type() + "' has no fact '" + name(fact) + "'; known are "
+          + schema.get(object.made().type()).keySet());
+    }
+    out.fact(fact.encoded());
+  }
+
+  private void requireReadable(FactLine fact) {
+    try {
+      applied.type().facts().decode(fact.encoded());
+    } catch (MalformedValue | IllegalArgumentException e) {
+      throw in.bad("this is not a fact of type " + applied.type().name() + ": " + e.getMessage());
+    }
+  }
+
+  private static String name(FactLine fact) {
+    return ((StringValue) ((ListValue) ValueJson.fromBytes(fact.encoded())).items().get(0)).value();
+  }
+
+  /** All that stands before its facts is there. */
+  private void beginFacts() throws IOException {
+    if (object == null || begun) {
+      return;
+    }
+    begun = true;
+    Kept whole = new Kept(object.made(), object.factNumber(), List.copyOf(progress), List.copyOf(latest),
+        List.copyOf(kept));
+    ObjectType type = isActor(object.made()) ? StoredActor.type() : state.types().find(object.made().type());
+    if (type != null && type.canLast()) {
+      try {
+        applied = state.make(object.made(), type).runtime();
+      } catch (RuntimeException | Error e) { // a user's constructor
+        throw in.bad("the object '" + object.made().object() + "' cannot be made: " + e.getMessage());
+      }
+      applied.replay(whole);
+    }
+    out.object(whole);
+  }
+
+  private void endObject() throws IOException {
+    beginFacts();
+    begun = false;
+    applied = null;
+    progress.clear();
+    latest.clear();
+    kept.clear();
+  }
+}

@@ -1,0 +1,256 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.write.ReplicatedLog.Voter;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Shows a cluster to people and changes it for them. Only the owner of the objects can make a change. It refuses one
+ * after which no majority would be left, because nobody could undo that. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ClusterControl {
+  /** In place of what the status says about votes. */
+  private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
+      + "host, and is lost with it.";
+  /** Is answered when a host runs the objects. The one that has the votes still reads the log and meets the others. */
+  private static final String SERVES = "owner.decides";
+  private static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+
+  private final Leadership leadership;
+  private final Peers peers;
+  private final Voters voters;
+  private final Succession succession;
+  private final Forwarder forwarder;
+  private final Scheduler clock;
+
+  ClusterControl(Leadership leadership, Peers peers, Voters voters, Succession succession, Forwarder forwarder,
+      NodeLink link, Scheduler clock) {
+    this.leadership = leadership;
+    this.peers = peers;
+    this.voters = voters;
+    this.succession = succession;
+    this.forwarder = forwarder;
+    this.clock = clock;
+    link.answer(SERVES, (from, said) -> leadership.serving() != null ? Future.succeededFuture(Value.none())
+        : Future.failedFuture(NodeLink.ELSEWHERE));
+  }
+
+  /** Whether this node has the log, and so knows all voters. */
+  public boolean hasLog() {
+    return voters.hasLog();
+  }
+
+  /** The leader's node; empty if this node cannot reach it. */
+  public Optional<String> owner() {
+    if (!succession.hasKnownLeader()) { // the leader has not heard of this node yet, but this one may know it
+      return peers.claimants().stream().findFirst();
+    }
+    return voters.missesLeader() ? Optional.empty() : Optional.ofNullable(leadership.leader());
+  }
+
+  /** Where this node is in the cluster, as host:port. */
+  public String address() {
+    return peers.self().address();
+  }
+
+  // ---------------------------------------------------------------- status
+
+  /** How many nodes there are, and how many of them vote. */
+  public Map<String, Object> size() {
+    long voting = hasLog() ? voters.all().size() : peers.those(Peer::hasLog).size();
+    return Map.of("members", peers.all().size() + 1, "voters", voting);
+  }
+
+  public ClusterStatus status() {
+    List<ClusterHost> hosts = hosts();
+    Map<String, String> problems = new TreeMap<>();
+    Stream.concat(peers.all().values().stream(), Stream.of(peers.self())).filter(peer -> !peer.problem().isEmpty())
+        .forEach(peer -> problems.put(peer.voter(), peer.problem()));
+    boolean available = owner().isPresent();
+    List<ClusterHost> well = hosts.stream().filter(host -> !problems.containsKey(host.id())).toList();
+    int spare = available ? Math.max(0, present(well) - majority(voters(hosts))) : 0;
+    return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
+  }
+
+  /** All hosts, and the voters that are away. */
+  private List<ClusterHost> hosts() {
+    Optional<String> owner = owner();
+    List<Voter> all = voters.all();
+    long last = all.stream().filter(Voter::owns).mapToLong(Voter::index).findFirst().orElse(-1);
+    Map<String, Peer> present = new HashMap<>(peers.all());
+    present.put(leadership.nodeId(), peers.self());
+    List<ClusterHost> hosts = new ArrayList<>();
+    present.forEach((node, said) -> {
+      if (said.objects()) {
+        Optional<Voter> voter = all.stream().filter(each -> each.id().equals(said.voter())).findFirst();
+        hosts.add(new ClusterHost(said.canVote() ? said.voter() : node, node, said.address(), true,
+            hasLog() ? voter.isPresent() : said.hasLog(), owner.equals(Optional.of(node)),
+            voter.flatMap(each -> behind(each, last)), said.version()));
+      }
+    });
+    for (Voter voter : all) {
+      if (hosts.stream().noneMatch(host -> host.id().equals(voter.id()))) {
+        Optional<Peer> gone = peers.away(voter.id());
+        hosts.add(new ClusterHost(voter.id(), "", gone.map(Peer::address).orElse(""), false, true, false,
+            behind(voter, last), gone.map(Peer::version).orElse("")));
+      }
+    }
+    hosts.sort(Comparator.comparing(ClusterHost::address).thenComparing(ClusterHost::id));
+    return hosts;
+  }
+
+  private static Optional<Long> behind(Voter voter, long last) {
+    return last < 0 || voter.index() < 0 ? Optional.empty() : Optional.of(Math.max(0, last - voter.index()));
+  }
+
+  /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
+  public Optional<String> problem() {
+    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + HELP);
+  }
+
+  private static int voters(List<ClusterHost> hosts) {
+    return (int) hosts.stream().filter(ClusterHost::voter).count();
+  }
+
+  private static int present(List<ClusterHost> hosts) {
+    return (int) hosts.stream().filter(host -> host.voter() && host.present()).count();
+  }
+
+  private static int majority(int voters) {
+    return voters / 2 + 1;
+  }
+
+  /** Package-private for its test. */
+  static String summary(List<ClusterHost> hosts, boolean available, int spare, Map<String, String> problems) {
+    int voters = voters(hosts);
+    int present = present(hosts);
+    String there = present + " of " + voters + " hosts that vote " + (present == 1 ? "is" : "are") + " there";
+    if (voters == 0) {
+      return available ? WITHOUT_LOG : "The cluster has not begun: it waits for more hosts.";
+    } else if (present < majority(voters)) {
+      return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
+          + "one is back: start it, or check the network.";
+    } else if (!available) {
+      return "No host owns the objects now, although " + there + ". Try again in a moment.";
+    }
+    String survives = spare == 0 ? "The cluster does not survive the loss of another host"
+        : "The cluster survives the loss of " + (spare == 1 ? "any one host" : "any " + spare + " hosts");
+    Optional<ClusterHost> ill = hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst();
+    if (ill.isPresent()) {
+      return survives + ": " + shown(ill.get()) + " keeps no copy now, because " + problems.get(ill.get().id()) + ". "
+          + "There, " + HELP + ".";
+    } else if (spare > 0) {
+      return survives + ".";
+    }
+    if (present < voters) {
+      return survives + ": " + there + ", and " + majority(voters)
+          + " are needed. Start the missing host, or remove it and add another.";
+    }
+    return "The cluster does not survive the loss of a host that votes: that takes three, and it has " + voters + ". "
+        + (hosts.stream().anyMatch(host -> !host.voter()) ? "Give another host a vote with 'holdfast cluster add'."
+            : "Start another host with --join.");
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  public Future<String> add(String name) {
+    return clock.ask(() -> {
+      ClusterHost host = find(hosts(), name);
+      if (!host.present()) {
+        throw new BadArguments(shown(host) + " is not in the cluster now; start it first");
+      }
+      return voters.add(host.node()).map(host.id());
+    });
+  }
+
+  public Future<String> remove(String name) {
+    return clock.ask(() -> {
+      List<ClusterHost> hosts = hosts();
+      ClusterHost host = find(hosts, name);
+      requireRemovable(hosts, host);
+      return voters.remove(host.id()).map(host.id());
+    });
+  }
+
+  /** Package-private for its test. */
+  static void requireRemovable(List<ClusterHost> hosts, ClusterHost host) {
+    int left = voters(hosts) - 1;
+    int leftPresent = present(hosts) - (host.present() ? 1 : 0);
+    if (!host.voter()) {
+      throw new BadArguments(shown(host) + " does not vote, so there is nothing to remove; it can be stopped");
+    } else if (left == 0) {
+      throw new BadArguments(shown(host) + " is the last host that votes and has the only copy of the objects; add "
+          + "another host first, or stop this one");
+    } else if (host.owner()) {
+      throw new BadArguments(shown(host) + " owns the objects; hand them over first with 'holdfast cluster move'");
+    } else if (leftPresent < majority(left)) {
+      throw new BadArguments("without " + shown(host) + ", only " + leftPresent + " of " + left + " hosts that vote "
+          + "would be there, and calls would fail. First remove or start the hosts that are away: "
+          + String.join(", ", hosts.stream().filter(other -> other.voter() && !other.present())
+              .map(ClusterControl::shown).toList()));
+    }
+  }
+
+  public Future<String> move(Optional<String> name) {
+    return clock.ask(() -> {
+      List<ClusterHost> hosts = hosts();
+      ClusterHost next = name.isPresent() ? find(hosts, name.get()) : voters.successor()
+          .map(voter -> find(hosts, voter)).orElseThrow(() -> new BadArguments("there is no other host that votes; "
+              + "start one, or add it with 'holdfast cluster add'"));
+      if (next.owner()) {
+        return Future.succeededFuture(next.id());
+      } else if (!next.voter()) {
+        throw new BadArguments(shown(next) + " does not vote, so it has no copy of the objects; add it first with "
+            + "'holdfast cluster add'");
+      } else if (!next.present()) {
+        throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
+      }
+      return succession.handOver(next.id()).recover(e -> Future.failedFuture(new Unavailable(
+          "the objects stay where they are: " + e.getMessage()))).compose(voted -> forwarder.ask(SERVES))
+          .map(next.id());
+    });
+  }
+
+  private static String shown(ClusterHost host) {
+    return "host " + host.id() + (host.address().isEmpty() ? "" : " (" + host.address() + ")");
+  }
+
+  /** The host with that id or address, or with an id that begins so. Package-private for its test. */
+  static ClusterHost find(List<ClusterHost> hosts, String name) {
+    if (name.isEmpty()) {
+      throw new BadArguments("give the id or address of a host; 'holdfast cluster status' lists them");
+    }
+    List<ClusterHost> exact = hosts.stream()
+        .filter(host -> name.equals(host.id()) || name.equals(host.node()) || name.equals(host.address())).toList();
+    List<ClusterHost> found = !exact.isEmpty() ? exact : hosts.stream()
+        .filter(host -> host.id().startsWith(name) || host.node().startsWith(name)).toList();
+    if (found.isEmpty()) {
+      throw new BadArguments("the cluster has no host '" + HoldfastException.shortened(name) + "'; give the id or "
+          + "address of one of these: " + ids(hosts));
+    } else if (found.size() > 1) {
+      throw new BadArguments("'" + name + "' can mean several hosts; give more of the id: " + ids(found));
+    }
+    return found.get(0);
+  }
+
+  private static String ids(List<ClusterHost> hosts) {
+    return String.join(", ", hosts.stream().map(ClusterHost::id).toList());
+  }
+}

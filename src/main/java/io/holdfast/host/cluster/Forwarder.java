@@ -1,0 +1,290 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Broken;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.NodeCall;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Question;
+import io.holdfast.host.link.RemoteNode;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.model.Call;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Sends calls to the leader, and is the only code that sends one again. When the leader changes, a call that is under
+ * way goes on at the next one if it has not run, or if a second run does no harm: the log has the answers of numbered
+ * calls. Any other fails with {@code Unknown}. Only the node at which a call has entered does this; the others return
+ * the call to it.
+ *
+ * <p>Callable from any thread, unless a method says otherwise. Calls wait on the core's thread.
+ */
+final class Forwarder {
+  /** How long a former leader has to say which of its calls have not run. */
+  private static final long FAREWELL_MS = 1_000;
+  /** How long a call waits for the next leader, unless its deadline is earlier. */
+  private static final long LONGEST_WAIT_MS = 30_000;
+  private static final long RETRY_MS = 50;
+
+  private final Leadership leadership;
+  private final NodeLink link;
+  private final ObjectPlaces places;
+  private final Scheduler clock;
+  private final Consumer<Call> here;
+  private final Supplier<String> whyNoLeader;
+  private final Set<Trip> waiting = new LinkedHashSet<>();
+  private boolean willRetry;
+
+  /** @param here has this node route a call anew */
+  Forwarder(Leadership leadership, NodeLink link, ObjectPlaces places, Scheduler clock, Consumer<Call> here,
+      Supplier<String> whyNoLeader) {
+    this.leadership = leadership;
+    this.link = link;
+    this.places = places;
+    this.clock = clock;
+    this.here = here;
+    this.whyNoLeader = whyNoLeader;
+  }
+
+  // ---------------------------------------------------------------- sending
+
+  void toLeader(Call call) {
+    new Trip(call, false).toLeader();
+  }
+
+  /** Sends the call to the node that has its object in memory. */
+  void toNode(String node, Call call) {
+    new Trip(call, false).send(node, false);
+  }
+
+  /** Routes the call again in a moment: this node leads, or is about to, and does not know all objects yet. */
+  void postpone(Call call) {
+    new Trip(call, false).await();
+  }
+
+  /** Has the leader run a call that may run twice. */
+  Future<Value> ask(PromisedCall call) {
+    new Trip(call, true).toLeader();
+    return call.answer();
+  }
+
+  /** Asks the leader about a topic that it {@link #answerAsLeader answers}. */
+  Future<Value> ask(String topic, Value... arguments) {
+    return ask(new Question(topic, arguments));
+  }
+
+  // ---------------------------------------------------------------- running here, in a term that may end
+
+  /** Whether this node runs the call. If its term ends before the answer, the call goes on at the next leader. */
+  boolean takes(Call call) {
+    Term term = leadership.serving();
+    if (term != null) {
+      call.rescuedBy((failed, failure) -> endedWith(term, failure) && rescue(failed, failure));
+    }
+    return term != null;
+  }
+
+  /** Answers questions while this node keeps the sessions. A former leader must not deny what it has forgotten. */
+  void answerAsLeader(String topic, NodeLink.Topic answer) {
+    link.answer(topic, (from, arguments) -> {
+      Term term = leadership.keeping();
+      return term == null ? Future.failedFuture(NodeLink.ELSEWHERE) : answer.answer(from, arguments)
+          .recover(e -> Future.failedFuture(endedWith(term, e) ? NodeLink.ELSEWHERE : e));
+    });
+  }
+
+  /** See {@link Directory#inAnyTerm}. The next attempt asks the next leader, even if that is this node again. */
+  <T> Future<T> inAnyTerm(Supplier<Future<T>> attempt) {
+    Term term = leadership.keeping();
+    return attempt.get().recover(first -> term == null || !endedWith(term, first) ? Future.failedFuture(first)
+        : inAnyTerm(attempt).recover(next -> Future.failedFuture(
+            !(first instanceof Unknown && next instanceof Unavailable) ? next
+                : next == NodeLink.ELSEWHERE ? NodeLink.DEPOSED : first)));
+  }
+
+  private static boolean endedWith(Term term, Throwable failure) {
+    return term.isOver() && (failure instanceof Unavailable || failure instanceof Unknown || failure instanceof Broken);
+  }
+
+  private boolean rescue(Call call, HoldfastException failure) {
+    boolean mayHaveRun = failure instanceof Unknown || call.madeFacts();
+    call.forgetFacts();
+    new Trip(call, false).again(mayHaveRun, failure.getMessage());
+    return true;
+  }
+
+  // ---------------------------------------------------------------- waiting; on the core's thread
+
+  /** There is a leader: the calls go there that wait for one, or for an answer of the one before. */
+  void leaderIs(String node) {
+    link.leaderIs(node, false);
+    clock.after(FAREWELL_MS, () -> {
+      if (node.equals(leadership.leader())) {
+        link.leaderIs(node, true);
+      }
+    });
+    retry();
+  }
+
+  /** Sends the calls on that wait, or ends those that cannot wait any longer. */
+  void retry() {
+    boolean hasLeader = leadership.leader() != null;
+    for (Trip trip : List.copyOf(waiting)) {
+      if (trip.isOver() && waiting.remove(trip)) {
+        trip.giveUp();
+      } else if (hasLeader && waiting.remove(trip)) {
+        trip.toLeader();
+      }
+    }
+  }
+
+  private void retrySoon() {
+    if (!willRetry && !waiting.isEmpty()) {
+      willRetry = true;
+      clock.after(RETRY_MS, () -> {
+        willRetry = false;
+        retry();
+        retrySoon();
+      });
+    }
+  }
+
+  /** The way of one call, through all its attempts. */
+  private final class Trip implements RemoteNode.Fate {
+    private final Call call;
+    private final boolean mayRunTwice;
+    private boolean mayHaveRun;
+    private long untilMs = clock.nowMs() + LONGEST_WAIT_MS;
+    private String node; // this and the rest: of the latest attempt
+    private boolean isForLeader;
+    private long sentMs = clock.nowMs();
+
+    Trip(Call call, boolean mayRunTwice) {
+      this.call = call;
+      this.mayRunTwice = mayRunTwice;
+      mayHaveRun = call.isDoubtful();
+    }
+
+    void toLeader() {
+      String leader = leadership.leader();
+      if (leader == null) {
+        await();
+      } else if (!leader.equals(leadership.nodeId()) && !(call instanceof NodeCall)) {
+        send(leader, true);
+      } else if (call instanceof Question) {
+        call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await());
+        link.answerHere(call);
+      } else {
+        here.accept(call);
+      }
+    }
+
+    void send(String to, boolean toLeader) {
+      node = to;
+      isForLeader = toLeader;
+      sentMs = clock.nowMs();
+      link.forward(to, call, this);
+    }
+
+    @Override
+    public boolean isForLeader() {
+      return isForLeader;
+    }
+
+    @Override
+    public boolean mayRepeat() {
+      return mayRunTwice || call.caller().repeatable();
+    }
+
+    @Override
+    public void notHere(String at) {
+      if (at == null || at.equals(leadership.nodeId())) {
+        lost(false, "");
+        return;
+      } else if (leadership.serving() == null) { // the leader knows better
+        places.remember(call.target().name(), at);
+      }
+      send(at, false);
+    }
+
+    @Override
+    public void lost(boolean thisTime, String why) {
+      if (!isForLeader && leadership.serving() == null) {
+        places.forget(call.target().name(), node);
+      }
+      if (thisTime && !isForLeader) { // nobody else has the object, so nobody knows the answer
+        call.fail(new Unknown(why));
+      } else {
+        again(thisTime, why);
+      }
+    }
+
+    /** @param thisTime whether the latest attempt may have run */
+    void again(boolean thisTime, String why) {
+      if (call instanceof NodeCall remote) {
+        remote.moved(thisTime);
+        return;
+      } else if (thisTime && !mayRepeat()) {
+        call.fail(new Unknown(why));
+        return;
+      } else if (thisTime && !mayRunTwice) {
+        call.doubt();
+      }
+      mayHaveRun |= thisTime;
+      // A host that has stopped returns each call at once. That is no new wait, or the call would travel for ever.
+      untilMs = clock.nowMs() - sentMs < FAREWELL_MS ? untilMs : clock.nowMs() + LONGEST_WAIT_MS;
+      await();
+    }
+
+    /** Returns true, for a {@link Call.Rescue}. */
+    boolean await() {
+      if (!clock.isCurrent()) {
+        clock.run(this::await);
+      } else if (isOver()) {
+        giveUp();
+      } else {
+        waiting.add(this);
+        retrySoon();
+        call.onCancel(() -> clock.run(() -> {
+          if (waiting.remove(this)) {
+            fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled");
+          }
+        }));
+      }
+      return true;
+    }
+
+    boolean isOver() {
+      return leadership.role() instanceof Role.Stopped || clock.nowMs() > Math.min(untilMs, call.deadlineMs());
+    }
+
+    void giveUp() {
+      String why = whyNoLeader.get();
+      if (call instanceof NodeCall remote && leadership.role() instanceof Role.Stopped) {
+        remote.moved(false);
+      } else if (clock.nowMs() > call.deadlineMs()) {
+        fail(new Timeout("the deadline of " + call + " passed while it waited for a host that owns the object"), why);
+      } else {
+        fail(new Unavailable(call + " did not run: " + why), why);
+      }
+    }
+
+    private void fail(HoldfastException ifItDidNotRun, String why) {
+      call.fail(!mayHaveRun ? ifItDidNotRun : new Unknown(call + " may have run: its host was lost, and " + why
+          + ". Look at the object before you call again"));
+    }
+  }
+}

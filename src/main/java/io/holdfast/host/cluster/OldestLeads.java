@@ -1,0 +1,70 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.host.HostOptions;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The elections of a cluster without a log: of hosts of {@code serve --cluster FILE}, and of those that programs start
+ * on a clustered Vert.x of their own. An object lives in the memory of the host that has made it.
+ *
+ * <p>The oldest host decides about names and keeps the sessions. It has nothing that the others could not tell its
+ * successor, so it needs no quorum. Halves that cannot see each other both go on. Runs on the core's thread.
+ */
+final class OldestLeads {
+  private static final Logger log = LoggerFactory.getLogger(OldestLeads.class);
+
+  private final String nodeId;
+  private final HostOptions options;
+  private final Membership members;
+  private final Peers peers;
+  private Term term; // null unless this host leads
+
+  OldestLeads(String nodeId, HostOptions options, Membership members, Peers peers) {
+    this.nodeId = nodeId;
+    this.options = options;
+    this.members = members;
+    this.peers = peers;
+  }
+
+  /** Whether this host takes part. A program's host does, unless it finds others to follow. On any thread. */
+  boolean applies() {
+    return !options.isCallsOnly() && (members.isWithoutLog(nodeId)
+        || options.getExpectedVoters() == 0 && members.areAllPlain() && !peers.haveMetVoter());
+  }
+
+  Optional<Term> ownTerm() {
+    return Optional.ofNullable(term);
+  }
+
+  /** Tells the replica what a log would. */
+  void look(Replica replica) {
+    boolean shouldLead = applies() && isOldest();
+    if (shouldLead && term == null && peers.haveMet()) {
+      term = new Term(0, List.of());
+      replica.own();
+    } else if (!shouldLead && term != null) { // two halves have met, or a host with a log has come
+      log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are lost");
+      term.end();
+      term = null;
+      replica.disown();
+      replica.begin();
+    }
+  }
+
+  private boolean isOldest() {
+    List<String> claimants = peers.claimants();
+    Stream<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
+        .filter(peers.those(Peer::objects)::contains);
+    if (members.isWithoutLog(nodeId)) {
+      return older.noneMatch(members::isWithoutLog);
+    }
+    // An old member may start its host late. The leader stays then, because it has the actors.
+    return term != null ? older.noneMatch(claimants::contains) : claimants.isEmpty() && older.findAny().isEmpty();
+  }
+}

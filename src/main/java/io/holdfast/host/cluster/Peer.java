@@ -1,0 +1,59 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.journal.format.Protocol;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What a node says about itself.
+ *
+ * @param objects whether it has objects
+ * @param voter its name in the log's group; empty if it cannot vote
+ * @param cluster the id of the cluster whose log it has; empty if it has none
+ * @param hasVoted whether the log that it has says that it votes, or did once
+ * @param expected how many voters it expects; 0 if it leaves that to others
+ * @param address where it is in the cluster
+ * @param version the version of Holdfast
+ * @param protocol the latest {@link Protocol} that it reads
+ * @param written that in which its log is written; 0 if it has none
+ * @param owner the node that it takes for the owner of the objects; empty if it knows none
+ * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
+ */
+@ApiStatus.Internal
+public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
+    int expected, String address, String version, int protocol, int written, String owner, String problem) {
+  /** The version of Holdfast that runs here. */
+  public static String ownVersion() {
+    String version = Peer.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+
+  static Peer of(DictValue said) {
+    return new Peer(said.get("objects").equals(Value.of(true)), text(said.get("voter")), text(said.get("host")),
+        (int) ((IntValue) said.get("port")).value(), text(said.get("cluster")),
+        said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
+        text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
+        (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")));
+  }
+
+  private static String text(Value value) {
+    return ((StringValue) value).value();
+  }
+
+  boolean canVote() {
+    return !voter.isEmpty();
+  }
+
+  boolean hasLog() {
+    return !cluster.isEmpty();
+  }
+
+  DictValue toValue() {
+    return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
+        "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
+        "written", written, "owner", owner, "problem", problem);
+  }
+}

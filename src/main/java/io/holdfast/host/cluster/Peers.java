@@ -1,0 +1,289 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
+import io.holdfast.journal.format.Protocol;
+import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The other nodes that run Holdfast. {@link Membership} finds a node; then each tells the other about itself. It stays
+ * for as long as its link answers, also if it is not found any more.
+ *
+ * <p>Changed on the core's thread; any thread may read.
+ */
+final class Peers {
+  static final long LOOK_EVERY_MS = 500;
+  /** A node is asked again after so many looks: it may have got a vote, and the cluster may have lost its address. */
+  static final int LOOKS_TO_REFRESH = 6;
+  private static final Logger logger = LoggerFactory.getLogger(Peers.class);
+  private static final String HELLO = "node.hello";
+  private static final String GOODBYE = "node.goodbye";
+  /** How long a node waits for the others to hear that it leaves, or who the next leader is. */
+  private static final long ANNOUNCEMENT_MS = 300;
+  /** Silence is counted in looks, so that a node that was paused itself does not take the others for dead. */
+  private static final int LOOKS_TO_PING = 2;
+  private static final int LOOKS_TO_LEAVE = 20;
+  /** A member that has taken no question for so many looks does not run Holdfast, or cannot be reached. */
+  private static final int LOOKS_FOR_STRANGERS = 10;
+  /** A host does not wait longer for its vote, or for a slow member's answer, before it is ready. */
+  private static final int MOST_LOOKS = 60;
+
+  /** Learns of nodes. */
+  interface Listener {
+    /** The node has said hello. @param isNew whether it has just come, or come back */
+    void met(String node, Peer said, boolean isNew);
+
+    void left(String node);
+  }
+
+  private final String nodeId;
+  private final Leadership leadership;
+  private final NodeLink link;
+  private final Membership members;
+  private final HostOptions options;
+  private final ReplicatedLog log; // null if this node cannot vote
+  private final Scheduler clock;
+  private final Map<String, Peer> nodes = new ConcurrentHashMap<>();
+  private final Map<String, Peer> away = new ConcurrentHashMap<>(); // voters that have left, by their names
+  private final Map<String, Integer> silentLooks = new HashMap<>();
+  private final Set<String> asked = new HashSet<>();
+  private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
+  private Listener listener;
+  private volatile int looks;
+  private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
+  private volatile String refusal; // why this host may not take part; null if it may
+
+  Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
+      Scheduler clock) {
+    this.leadership = leadership;
+    this.link = link;
+    this.members = members;
+    this.options = options;
+    this.log = log;
+    this.clock = clock;
+    nodeId = leadership.nodeId();
+  }
+
+  /** To be called before the link is opened. */
+  void tell(Listener next) {
+    listener = next;
+    link.answer(GOODBYE, (from, said) -> {
+      clock.run(() -> left(from)); // after this answer
+      return Future.succeededFuture(Value.none());
+    });
+    link.answer(HELLO, (from, said) -> {
+      if (leadership.role() instanceof Role.Stopped) {
+        return Future.failedFuture(new Unavailable("this node has left the cluster"));
+      }
+      met(from, Peer.of((DictValue) said.get(0)));
+      return Future.succeededFuture(self().toValue());
+    });
+  }
+
+  /** Tells the others that this node has stopped, because it is found for as long as its Vert.x lives. */
+  Future<Void> sayGoodbye() {
+    return announce(others(), GOODBYE);
+  }
+
+  /** Completes when these nodes have heard it, but does not wait long for that. */
+  Future<Void> announce(List<String> to, String topic, Value... arguments) {
+    return clock.atMost(ANNOUNCEMENT_MS, Future.join(to.stream().map(node -> link.ask(node, topic, arguments))
+        .toList()));
+  }
+
+  // ---------------------------------------------------------------- who is there
+
+  /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
+  void look() {
+    Optional<String> problem = problem();
+    // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
+    boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !problem.equals(told)
+        || leadership.role().equals(new Role.Follower(null));
+    told = problem;
+    for (String node : others()) {
+      int silent = link.hasAnswered(node) ? 0 : silentLooks.getOrDefault(node, 0) + 1;
+      silentLooks.put(node, silent);
+      if (silent >= LOOKS_TO_LEAVE) {
+        left(node);
+      } else if (refresh || silent >= LOOKS_TO_PING) {
+        greet(node);
+      }
+    }
+    greetFound();
+  }
+
+  /** Greets the nodes that were found, and asks those that were lost whether they still live. */
+  void greetFound() {
+    List<String> found = members.nodes();
+    Stream.concat(found.stream(), others().stream())
+        .filter(node -> !node.equals(nodeId) && found.contains(node) != nodes.containsKey(node)).forEach(this::greet);
+  }
+
+  private void greet(String node) {
+    if (!(leadership.role() instanceof Role.Stopped) && asked.add(node)) { // no hello may follow the goodbye
+      hello(node).onComplete(answer -> {
+        asked.remove(node);
+        if (answer.failed() && nodes.containsKey(node)) {
+          link.register(); // it may not reach this node, either
+        }
+      });
+    }
+  }
+
+  /** Asks the node what it is now. */
+  Future<Peer> hello(String node) {
+    return link.ask(node, HELLO, self().toValue()).map(said -> met(node, Peer.of((DictValue) said)));
+  }
+
+  /** Returns what it has said. */
+  Peer met(String node, Peer said) {
+    if (!mayBeThere(node) || said.hasLog() && refusal(said.cluster()).isPresent()) {
+      return said;
+    } else if (log != null && said.written() > Protocol.OWN.latest()) {
+      refusal = "version " + said.version() + " has written the objects of this cluster, and this version, "
+          + Peer.ownVersion() + ", cannot read them; start this host with that version";
+      return said;
+    }
+    boolean isNew = !nodes.containsKey(node);
+    if (isNew) {
+      those(earlier -> earlier.address().equals(said.address())).forEach(this::left); // the host was started again
+      logger.info("the host at {} is in the cluster", said.address());
+    }
+    nodes.put(node, said);
+    away.remove(said.voter());
+    if (log != null && said.canVote()) {
+      log.found(said.voter(), said.host(), said.port(), isNew);
+    }
+    listener.met(node, said, isNew);
+    return said;
+  }
+
+  /** A message could not be sent. Without Hazelcast, a plain event bus never finds the way again. */
+  void unreachable(String node, Throwable why) {
+    if (why instanceof Transport.Refused || !members.nodes().contains(node)) {
+      left(node);
+    }
+  }
+
+  private void left(String node) {
+    Peer gone = nodes.remove(node);
+    silentLooks.remove(node);
+    if (gone != null) {
+      logger.info("the host at {} has left the cluster", gone.address());
+      if (gone.canVote()) {
+        away.put(gone.voter(), gone);
+      }
+      listener.left(node);
+    }
+  }
+
+  /** Why a node with the log of that cluster does not belong to this one; empty if it does. */
+  Optional<String> refusal(String cluster) {
+    if (log == null || !log.isVoter() && !log.hasVoted() || log.cluster().equals(cluster)) {
+      return Optional.empty();
+    }
+    refusal = "the data directories of two hosts belong to different clusters, " + log.cluster() + " and " + cluster
+        + "; start the one that shall join with an empty data directory";
+    if (otherClusters.add(cluster)) {
+      logger.warn(refusal);
+    }
+    return Optional.of(refusal);
+  }
+
+  /** Why this host may not take part; empty if it may. */
+  Optional<String> refusal() {
+    return refusal != null || log == null ? Optional.ofNullable(refusal)
+        : log.unreadable().map(why -> "this host cannot read the log of the cluster: " + why);
+  }
+
+  /**
+   * Whether all members have said what they are. Those without Holdfast never do, so this ends after a while. A
+   * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
+   */
+  boolean haveMet() {
+    return members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node))
+        || hasWaitedLongEnough() || looks > LOOKS_FOR_STRANGERS && nodes.keySet().containsAll(asked);
+  }
+
+  boolean hasWaitedLongEnough() {
+    return looks > MOST_LOOKS;
+  }
+
+  int looks() {
+    return looks;
+  }
+
+  // ---------------------------------------------------------------- what they have said
+
+  /** What this node says. */
+  Peer self() {
+    String leader = Objects.requireNonNullElse(leadership.leader(), "");
+    String address = members.address(nodeId);
+    int latest = Protocol.OWN.latest();
+    return log == null
+        ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "")
+        : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
+            options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
+            problem().orElse(""));
+  }
+
+  /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
+  Optional<String> problem() {
+    return log != null && log.isVoter() ? log.problem() : Optional.empty();
+  }
+
+  /** Whether the node is in the cluster, or is found and may be about to say hello. */
+  boolean mayBeThere(String node) {
+    return nodes.containsKey(node) || members.nodes().contains(node);
+  }
+
+  /** The other nodes, by their ids. */
+  Map<String, Peer> all() {
+    return Collections.unmodifiableMap(nodes);
+  }
+
+  List<String> others() {
+    return List.copyOf(nodes.keySet());
+  }
+
+  /** The ids of the other nodes that are like that, in order. */
+  List<String> those(Predicate<Peer> like) {
+    return nodes.entrySet().stream().filter(each -> like.test(each.getValue())).map(Map.Entry::getKey).sorted()
+        .toList();
+  }
+
+  /** The nodes that say that they lead. */
+  List<String> claimants() {
+    return nodes.entrySet().stream().filter(each -> each.getKey().equals(each.getValue().owner()))
+        .map(Map.Entry::getKey).toList();
+  }
+
+  /** What a voter has said last before it left; empty if it is there, or never was. */
+  Optional<Peer> away(String voter) {
+    return Optional.ofNullable(away.get(voter));
+  }
+
+  /** Whether any other node can vote, or could before it left. */
+  boolean haveMetVoter() {
+    return !away.isEmpty() || !those(Peer::canVote).isEmpty();
+  }
+}

@@ -1,0 +1,176 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog.Phase;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a node begins and stops to lead. The log elects it. It tells the other nodes, and they answer with their sessions
+ * and the names of their objects in memory. Only then it runs calls, so that no name is given twice and no living
+ * session ends. Runs on the core's thread.
+ */
+final class Succession {
+  private static final Logger logger = LoggerFactory.getLogger(Succession.class);
+  private static final String LEADS = "owner";
+  /** In place of the id of the cluster's log. */
+  private static final String NO_LOG = "";
+  /** How long a new leader waits for the other nodes to say what they have. */
+  private static final long INTRODUCTIONS_MS = 500;
+  /** The former leader is mostly dead. If it has handed over, it answers within a few milliseconds. */
+  private static final long INTRODUCTION_OF_FORMER_MS = 100;
+  /** How long a name that nobody has mentioned may still belong to a busy node that has said nothing yet. */
+  private static final long LATE_INTRODUCTIONS_MS = 3_000;
+
+  private final Leadership leadership;
+  private final ReplicatedLog log; // null if this node cannot vote
+  private final Peers peers;
+  private final Voters voters;
+  private final NodeLink link;
+  private final Forwarder forwarder;
+  private final FollowerSessions sessions;
+  private final ClusterNames names;
+  private final Scheduler clock;
+  private volatile Future<?> introduced = Future.succeededFuture();
+  private volatile String latestLeader; // null if this node has known none since its start
+  private long latestTerm; // of a log
+  private Runnable whenLeading = () -> { };
+
+  Succession(Leadership leadership, ReplicatedLog log, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
+      FollowerSessions sessions, ClusterNames names, Scheduler clock) {
+    this.leadership = leadership;
+    this.log = log;
+    this.peers = peers;
+    this.voters = voters;
+    this.link = link;
+    this.forwarder = forwarder;
+    this.sessions = sessions;
+    this.names = names;
+    this.clock = clock;
+    link.answer(LEADS, (from, said) -> follow(from, said.number(0), said.text(1)));
+  }
+
+  /** Callable from any thread. */
+  boolean hasKnownLeader() {
+    return latestLeader != null;
+  }
+
+  /** At the leader: whether it has heard of all objects in memory, or waits no longer. Callable from any thread. */
+  boolean knowsAllNames() {
+    return introduced.isComplete() || leadership.msSinceElection() > LATE_INTRODUCTIONS_MS;
+  }
+
+  /** Runs the task whenever this node begins to lead, and with {@link #remind}. */
+  void whenLeading(Runnable task) {
+    whenLeading = task;
+    remind();
+  }
+
+  /** Runs that task now, if this node leads. */
+  void remind() {
+    if (leadership.serving() != null) {
+      whenLeading.run();
+    }
+  }
+
+  // ---------------------------------------------------------------- this node leads
+
+  /** @param restoredMs how long it took to make the objects ready */
+  void takeOver(Term term, long restoredMs) {
+    if (term.isOver()) { // else the others would follow this node instead of the next leader
+      return;
+    }
+    leadership.takeOver(term);
+    latestTerm = Math.max(latestTerm, term.number());
+    voters.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
+    Map<String, Future<Void>> all = new TreeMap<>();
+    peers.others().forEach(node -> all.put(node, introduce(node, term)));
+    introduced = Future.join(List.copyOf(all.values()));
+    all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
+    clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values()))).onComplete(done -> {
+      if (serve(term)) {
+        List<Phase> phases = new ArrayList<>(term.phases());
+        phases.add(new Phase("restoring objects", restoredMs));
+        phases.add(new Phase("hearing the other nodes", leadership.msSinceElection()));
+        logger.info("this host owns the objects of the cluster now, in term {}, after {} ms: {}", term.number(),
+            phases.stream().mapToLong(Phase::ms).sum(),
+            phases.stream().map(phase -> phase.name() + " " + phase.ms()).collect(Collectors.joining(", ")));
+        remind();
+      }
+    });
+  }
+
+  private boolean serve(Term term) {
+    boolean serves = leadership.serve(term);
+    if (serves) {
+      leaderIs(leadership.nodeId());
+    }
+    return serves;
+  }
+
+  /** A node that comes back must name its sessions again, though it may still follow this one. */
+  void met(String node, Peer said, boolean isNew) {
+    Term term = leadership.keeping();
+    if (term != null && (isNew || !said.owner().equals(leadership.nodeId()))) {
+      introduce(node, term);
+    }
+  }
+
+  private Future<Void> introduce(String node, Term term) {
+    return link.ask(node, LEADS, Value.of(term.number()), Value.of(log == null ? NO_LOG : log.cluster()))
+        .onSuccess(inMemory -> names.areAt(node, Fields.of(inMemory).texts())).onFailure(e -> clock.run(() -> {
+          if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
+            logger.warn("node {} did not accept this host as the owner: {}", node, e.getMessage());
+          }
+        })).mapEmpty();
+  }
+
+  /** Hands the objects over to that voter. Fails if this node keeps them. */
+  Future<Void> handOver(String voter) {
+    Term term = leadership.beginHandOver();
+    if (term == null) {
+      return Future.failedFuture(new Unavailable("this host does not own them now; try again in a moment"));
+    }
+    return Future.succeededFuture().compose(begun -> voters.handOver(voter))
+        .onFailure(e -> clock.run(() -> serve(term)));
+  }
+
+  // ---------------------------------------------------------------- another node leads
+
+  /** Answers the names of the objects that this node has in its memory. */
+  private Future<Value> follow(String leader, long term, String cluster) {
+    boolean hasLog = !cluster.equals(NO_LOG);
+    // Without a log, terms say nothing; the oldest host asks until all agree.
+    if (hasLog ? term < latestTerm : leadership.isElected()) {
+      return Future.failedFuture(new Unavailable("there is a later owner"));
+    }
+    Optional<String> foreign = peers.refusal(cluster);
+    if (foreign.isPresent()) {
+      return Future.failedFuture(new Denied(foreign.get()));
+    }
+    latestTerm = hasLog ? term : 0;
+    sessions.introduce(leader, !hasLog); // before any call
+    leadership.follow(leader);
+    leaderIs(leader);
+    return Future.succeededFuture(Value.from(names.inMemory()));
+  }
+
+  private void leaderIs(String node) {
+    latestLeader = node;
+    forwarder.leaderIs(node);
+  }
+}

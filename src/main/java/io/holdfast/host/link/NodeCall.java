@@ -1,0 +1,77 @@
+package io.holdfast.host.link;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
+import io.holdfast.wire.FrameOutput.FrameTooLong;
+import io.vertx.core.buffer.Buffer;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A call of another node that runs here. */
+@ApiStatus.Internal
+public final class NodeCall extends Call {
+  /** A value of less {@link Weight} fits a frame, however it is written. */
+  private static final long SURELY_SHORT = Outbox.LONGEST_FRAME / 16;
+
+  private final RemoteNode from;
+  private final long id;
+  private final boolean confirms;
+
+  NodeCall(RemoteNode from, long id, CallData data, boolean confirms) {
+    super(data);
+    this.from = from;
+    this.id = id;
+    this.confirms = confirms;
+  }
+
+  @Override
+  public boolean confirms() {
+    return confirms;
+  }
+
+  /** The node that makes the call. */
+  public String from() {
+    return from.id();
+  }
+
+  /** Whether the answer fits a frame. */
+  @Override
+  public HoldfastException refusalOf(Value result) {
+    if (Weight.of(result, SURELY_SHORT) < SURELY_SHORT) {
+      return null;
+    }
+    try {
+      LinkMessage.result(id, result, true);
+      return null;
+    } catch (FrameTooLong | MalformedValue e) {
+      return new TooLarge(this + " had no effect: its answer is " + e.getMessage() + ", the limit between nodes. Ask "
+          + "for less at a time");
+    }
+  }
+
+  /** Answers that the object is not at this node. @param at the node that has it; null if that is not known */
+  public void notHere(String at) {
+    from.answer(id, LinkMessage.notHere(id, at));
+  }
+
+  /** Answers that another node has the object now. */
+  public void moved(boolean mayHaveRun) {
+    from.answer(id, LinkMessage.moved(id, mayHaveRun));
+  }
+
+  @Override
+  protected void answered(Value result, HoldfastException failure) {
+    Buffer frame;
+    try {
+      frame = failure == null ? LinkMessage.result(id, result, isToConfirm()) : LinkMessage.failure(id, failure);
+    } catch (FrameTooLong | MalformedValue e) {
+      frame = LinkMessage.failure(id, new TooLarge(this + " has run, but its answer is " + e.getMessage()
+          + ", the limit between nodes; request it in parts"));
+    }
+    from.answer(id, frame);
+  }
+}

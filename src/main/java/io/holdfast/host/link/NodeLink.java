@@ -1,0 +1,234 @@
+package io.holdfast.host.link;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.object.Clock;
+import io.holdfast.value.Value;
+import io.holdfast.wire.BadLength;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls between nodes over a {@link Transport}. That loses messages when a node dies and tells nobody, so the link
+ * keeps its own account of the calls under way.
+ *
+ * <p>A call that was sent and not answered fails with {@code Unknown}, whatever happened to the other node: it may have
+ * run the call before it died, stopped or was taken for dead. {@code Unavailable} means that the message never left
+ * this node.
+ *
+ * <p>{@link #forward} may be called on any thread; all else, and every answer, is on the core's thread.
+ */
+@ApiStatus.Internal
+public final class NodeLink {
+  private static final Logger log = LoggerFactory.getLogger(NodeLink.class);
+  /** How often calls under way are looked over, and how old they are when the other side is asked about them. */
+  static final long CHECK_EVERY_MS = 1_000;
+
+  /** The answer to a question that only the owner of the cluster's objects can answer. The caller asks the next one. */
+  public static final HoldfastException ELSEWHERE = new Unavailable("this node does not own the objects of the cluster");
+
+  /** The same, of a node that has begun to run the call as the leader. */
+  public static final HoldfastException DEPOSED = new Unknown("the call may have run: this node no longer owns the objects");
+
+  /** What one node's machinery can ask another's. */
+  public interface Topic {
+    /** @param from the node that asks */
+    Future<Value> answer(String from, Fields arguments);
+  }
+
+  private final Transport transport;
+  private final String nodeId;
+  private final Predicate<String> isMember;
+  private final Scheduler clock;
+  private final Map<String, RemoteNode> nodes = new ConcurrentHashMap<>();
+  private final Map<String, Topic> topics = new HashMap<>();
+  private final AtomicLong ids = new AtomicLong(); // never used twice, also when a node leaves and comes back
+  private Consumer<NodeCall> receiver;
+  private BiConsumer<String, Throwable> whenUnreachable;
+  private Clock.Timer checks = () -> { };
+  private volatile boolean closed;
+
+  public NodeLink(Transport transport, String nodeId, Predicate<String> isMember, Scheduler clock) {
+    this.transport = transport;
+    this.nodeId = nodeId;
+    this.isMember = isMember;
+    this.clock = clock;
+  }
+
+  /** Answers questions on that topic. To be set before {@link #open}. */
+  public void answer(String name, Topic topic) {
+    topics.put(name, topic);
+  }
+
+  /**
+   * @param calls runs the calls of other nodes
+   * @param unreachable is told of the node, and why, when a message could not be sent
+   */
+  public Future<Void> open(Consumer<NodeCall> calls, BiConsumer<String, Throwable> unreachable) {
+    receiver = calls;
+    whenUnreachable = unreachable;
+    checks = clock.every(CHECK_EVERY_MS, this::check);
+    return register();
+  }
+
+  private void check() {
+    nodes.values().forEach(RemoteNode::check);
+    for (RemoteNode remote : nodes.values()) {
+      if (!isMember.test(remote.id()) && remote.isIdle()) {
+        left(remote.id());
+      }
+    }
+  }
+
+  /** Registers this node's address again: the cluster may have lost it. Nothing is missed meanwhile. */
+  public Future<Void> register() {
+    return clock.ask(() -> transport.listen(this::receive));
+  }
+
+  /** Stops sending and receiving. Calls under way fail. */
+  public Future<Void> close() {
+    checks.stop();
+    closed = true;
+    return clock.ask(() -> {
+      nodes.values().forEach(remote -> remote.left("this node"));
+      nodes.clear();
+      return transport.close();
+    });
+  }
+
+  // ---------------------------------------------------------------- asking others
+
+  /** Has the call run at the node. {@code fate} is told when there is no answer. */
+  public void forward(String node, Call call, RemoteNode.Fate fate) {
+    RemoteNode remote = remote(node); // first: close() misses no call that finds the link open
+    if (closed) {
+      call.fail(new Unavailable("this node has left the cluster; " + call + " did not run"));
+    } else {
+      remote.send(call, fate);
+    }
+  }
+
+  /** Asks another node's machinery, by a call of the host whose operation is the topic. Fails as calls do. */
+  public Future<Value> ask(String node, String topic, Value... arguments) {
+    Question call = new Question(topic, arguments);
+    if (!node.equals(nodeId) || !answerHere(call)) {
+      forward(node, call, failing(call));
+    }
+    return call.answer();
+  }
+
+  /** The call ends when there is no answer. */
+  public static RemoteNode.Fate failing(Call call) {
+    return new RemoteNode.Fate() {
+      @Override
+      public void notHere(String at) {
+        call.fail(new ObjectGone(call + " did not run: its object is not at that node any more; ask for it again"));
+      }
+
+      @Override
+      public void lost(boolean mayHaveRun, String why) {
+        call.fail(mayHaveRun ? new Unknown(why) : new Unavailable(why));
+      }
+    };
+  }
+
+  /** Whether the node has answered anything since this was last asked. */
+  public boolean hasAnswered(String node) {
+    RemoteNode remote = nodes.get(node);
+    return remote != null && remote.hasAnswered();
+  }
+
+  /** That node leads now, so the others may not answer. @param all see {@link RemoteNode#moved} */
+  public void leaderIs(String leader, boolean all) {
+    nodes.forEach((node, remote) -> {
+      if (!node.equals(leader)) {
+        remote.moved(all, "another node owns the objects of node " + node + " now");
+      }
+    });
+  }
+
+  private RemoteNode remote(String node) {
+    RemoteNode remote = nodes.get(node);
+    return remote != null ? remote : nodes.computeIfAbsent(node, id -> new RemoteNode(id, nodeId, transport,
+        ids, clock, isMember, why -> whenUnreachable.accept(id, why)));
+  }
+
+  /** The node has left the cluster: what is under way to it fails, what it had under way here is cancelled. */
+  public void left(String node) {
+    RemoteNode remote = nodes.remove(node);
+    if (remote != null) {
+      remote.left("that node");
+    }
+  }
+
+  // ---------------------------------------------------------------- answering others
+
+  private void receive(String from, Buffer body) {
+    try {
+      LinkMessage.readAll(body, clock.nowMs(), frame -> receive(from, frame));
+    } catch (BadLength e) {
+      log.warn("{}: the rest of a message from {} was dropped: {}", nodeId, from, e.getMessage());
+    }
+  }
+
+  private void receive(String from, LinkMessage message) {
+    RemoteNode remote = remote(from);
+    if (!message.type.equals(LinkMessage.CALL)) {
+      remote.receive(message);
+    } else if (message.call == null) {
+      remote.answer(message.id, LinkMessage.failure(message.id, message.failure));
+    } else {
+      receiveCall(remote, remote.newCall(message));
+    }
+  }
+
+  private void receiveCall(RemoteNode remote, NodeCall call) {
+    if (!answer(remote.id(), call)) {
+      receiver.accept(call);
+    }
+  }
+
+  /** Answers a question of this node itself. @return false if it is no question but an ordinary call */
+  public boolean answerHere(Call call) {
+    return answer(nodeId, call);
+  }
+
+  private boolean answer(String from, Call call) {
+    Topic topic = call.target().name().isEmpty() ? topics.get(call.operation()) : null;
+    if (topic != null) {
+      clock.run(() -> answer(from, call, topic));
+    }
+    return topic != null;
+  }
+
+  private static void answer(String from, Call call, Topic topic) {
+    Arguments arguments = call.arguments();
+    try {
+      topic.answer(from, new Fields(IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList()))
+          .onSuccess(call::succeed).onFailure(e -> {
+            if (e == ELSEWHERE && call instanceof NodeCall remote) {
+              remote.moved(false);
+            } else {
+              call.fail(Call.errorOf(e));
+            }
+          });
+    } catch (RuntimeException e) {
+      call.fail(Call.errorOf(e));
+    }
+  }
+}

@@ -1,0 +1,331 @@
+package io.holdfast.host.monitor;
+
+import io.holdfast.actor.ActorTable;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.host.HostOperations.ClientPage;
+import io.holdfast.host.HostOperations.EndedSession;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.cluster.ClusterControl;
+import io.holdfast.host.cluster.ClusterDirectory;
+import io.holdfast.host.link.Question;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Session;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.model.ClientId;
+import io.holdfast.model.RecordShape;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectsInUse;
+import io.holdfast.object.UsedObject;
+import io.holdfast.overview.Client;
+import io.holdfast.overview.History;
+import io.holdfast.overview.InUse;
+import io.holdfast.overview.NodeView;
+import io.holdfast.overview.Overview;
+import io.holdfast.overview.OverviewBuilder;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says who uses the host or its cluster, and what is stuck. Event loops only tell what is in use; everything else runs
+ * on a worker thread. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class HostOverview {
+  private static final Logger log = LoggerFactory.getLogger(HostOverview.class);
+  private static final String VIEW = "overview.view";
+  private static final Pattern LOCAL = Pattern.compile(
+      "(?:127\\.0\\.0\\.1|\\[?(?:::1|0:0:0:0:0:0:0:1)(?:%\\w+)?]?):(\\d+)");
+  private static final String END = "overview.end";
+  private static final String CLASSES = "overview.classes";
+  private static final RecordShape VIEWS = new RecordShape(NodeView.class);
+  private static final RecordShape OVERVIEW = new RecordShape(Overview.class);
+  /** In bytes of JSON. */
+  private static final int LONGEST_OVERVIEW = 64 << 10;
+  private static final long LONGEST_LAG_MS = 3_000;
+  private static final long LONGEST_ANSWER_MS = 5_000;
+  /** The status of a cluster must come also when its leader hangs. */
+  private static final long LONGEST_STATUS_MS = 1_000;
+  private static final int MOST_SHOWN = 12;
+  /** To other hosts, whose messages have at most 16 MiB: each may take a kilobyte. */
+  private static final int MOST_TOLD = 12_000;
+
+  private final Vertx vertx;
+  private final Clock clock;
+  private final HostOptions options;
+  private final Directory directory;
+  private final ObjectsInUse inUse;
+  private final LocalObjects objects;
+  private final HostedActors actors;
+  private final SessionTable sessions;
+  private final CallRates rates;
+  private final Supplier<String> refusal;
+  private final History history = new History();
+  private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
+  private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
+
+  /** @param refusal says why calls that write are refused now; null if they are not */
+  public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
+      LocalObjects objects, HostedActors actors, SessionTable sessions, CallRates rates, Supplier<String> refusal) {
+    this.actors = actors;
+    this.vertx = vertx;
+    this.clock = clock;
+    this.options = options;
+    this.directory = directory;
+    this.inUse = inUse;
+    this.objects = objects;
+    this.sessions = sessions;
+    this.rates = rates;
+    this.refusal = refusal;
+    directory.answer(VIEW, (from, arguments) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
+    directory.answer(CLASSES, (from, arguments) -> Future.succeededFuture(Value.from(actors.problems())));
+    directory.answer(END, (from, arguments) -> endHere(arguments.text(0), arguments.text(1))
+        .map(Value.none()));
+  }
+
+  private static String text(Value value) {
+    return ((StringValue) value).value();
+  }
+
+  // ---------------------------------------------------------------- what each host knows
+
+  private Future<NodeView> here() {
+    long beganMs = clock.nowMs();
+    AtomicLong lagMs = new AtomicLong();
+    List<Future<List<UsedObject>>> looks = inUse.look().stream().map(look ->
+        look.timeout(LONGEST_LAG_MS, TimeUnit.MILLISECONDS)
+            .onComplete(done -> lagMs.accumulateAndGet(clock.nowMs() - beganMs, Math::max))).toList();
+    return Future.join(looks).transform(done -> onWorker(() -> view(looks, lagMs.get())));
+  }
+
+  /** Asks once for each client of this machine that did not say which program it is. */
+  private synchronized void namePrograms() {
+    List<Session> here = sessions.all().filter(Session::isAttachedHere).toList();
+    unnamed.retainAll(here.stream().map(Session::id).toList());
+    Map<Integer, Session> ports = new HashMap<>();
+    for (Session session : here) {
+      Matcher local = LOCAL.matcher(session.client().address());
+      if (session.client().lacksProgram() && local.matches() && unnamed.add(session.id())) {
+        ports.put(Integer.parseInt(local.group(1)), session);
+      }
+    }
+    if (!ports.isEmpty()) {
+      programs.of(ports.keySet()).forEach((port, program) ->
+          ports.get(port).client(ports.get(port).client().of(program)));
+    }
+  }
+
+  private NodeView view(List<Future<List<UsedObject>>> looks, long lagMs) {
+    namePrograms();
+    boolean blocked = looks.stream().anyMatch(Future::failed);
+    String refused = blocked ? "an event loop has not moved for " + LONGEST_LAG_MS / 1000 + " s" : refusal.get();
+    // an object may be found twice, when others leave during the look
+    Map<String, InUse> found = new LinkedHashMap<>();
+    looks.stream().filter(Future::succeeded).flatMap(look -> look.result().stream())
+        .forEach(object -> found.put(object.name(), object.shown(sessions)));
+    Runtime jvm = Runtime.getRuntime();
+    String node = directory.nodeId();
+    Overview.Node itself = new Overview.Node(node, cluster().map(ClusterControl::address).orElse(""),
+        directory.decides(), lagMs, (jvm.totalMemory() - jvm.freeMemory()) / (double) jvm.maxMemory(), refused == null,
+        refused == null ? "" : refused);
+    long nowMs = clock.nowMs();
+    return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
+        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
+        actors.leading().map(ActorTable::use).orElse(List.of()), actors.problems(), inUse.losses().lately(nowMs));
+  }
+
+  /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
+  private <T> Future<T> onWorker(Callable<T> code) {
+    Promise<T> done = Promise.promise();
+    vertx.executeBlocking(() -> {
+      try {
+        done.complete(code.call());
+      } catch (Exception e) {
+        done.fail(e);
+      }
+      return null;
+    }, false).onFailure(done::tryFail); // Vert.x is closing
+    return done.future();
+  }
+
+  /** Empty for a host without a cluster. */
+  public Optional<ClusterControl> cluster() {
+    return directory instanceof ClusterDirectory cluster ? Optional.of(cluster.control()) : Optional.empty();
+  }
+
+  /** Remembers how this host is used. Call it every {@link History#SAMPLE_EVERY_MS}. */
+  public void sample() {
+    inUse.losses().logOverdue(clock.nowMs());
+    here().onSuccess(view -> // on a worker thread
+        history.sample(clock.nowMs(), view.objects(), new OverviewBuilder(List.of(view), options.getStuck()).stuck()));
+  }
+
+  /** The clients that are connected here; at the owner of a cluster also those that are not connected. */
+  private List<Client> clients() {
+    long nowMs = clock.nowMs();
+    boolean whole = directory.decides();
+    return sessions.all().filter(session -> {
+      Session.Attachment client = session.attachment();
+      return client == null ? whole : session.isAttachedHere() && client.isInUse();
+    })
+        .map(session -> {
+          ClientInfo info = session.client();
+          boolean connected = session.isAttachedHere();
+          return new Client(ClientId.of(session.id()), info.name(), info.language(), connected ? info.address() : "",
+              session.user(), connected ? directory.nodeId() : "", info.oneTask(), nowMs - session.openedMs(),
+              nowMs - session.lastCallMs(), 0, 0, session.calls());
+        }).toList();
+  }
+
+  /** What all hosts of the cluster know, this one first. */
+  private Future<List<NodeView>> everywhere() {
+    List<Future<NodeView>> views = new ArrayList<>();
+    views.add(here());
+    directory.otherNodes().forEach(node -> views.add(of(node)));
+    return Future.all(views).map(all -> all.list());
+  }
+
+  private Future<NodeView> of(String node) {
+    Question question = new Question(VIEW);
+    directory.forward(node, question);
+    return question.answer().map(view -> (NodeView) VIEWS.toJava(view))
+        .timeout(LONGEST_ANSWER_MS, TimeUnit.MILLISECONDS).otherwise(e -> new NodeView(new Overview.Node(node, "",
+            false, 0, 0, false, "it does not answer: " + e.getMessage()), 0, 0, List.of(), List.of(), List.of()));
+  }
+
+  // ---------------------------------------------------------------- answers
+
+  public Future<Overview> overview() {
+    return everywhere().compose(views -> onWorker(() -> {
+      OverviewBuilder builder = new OverviewBuilder(views, options.getStuck());
+      int most = MOST_SHOWN;
+      Overview overview;
+      do { // names may be long
+        overview = builder.build(System.currentTimeMillis(), directory.nodeId(), most);
+        most /= 2;
+      } while (most > 0 && ValueJson.toBytes(OVERVIEW.toValue(overview)).length > LONGEST_OVERVIEW);
+      return overview;
+    }));
+  }
+
+  /** Which objects the leader cannot run for want of the right class. None if it does not say. */
+  public Future<List<String>> problemsOfClasses(Optional<String> leader) {
+    if (leader.isEmpty() || leader.get().equals(directory.nodeId())) {
+      return Future.succeededFuture(actors.problems());
+    }
+    Question question = new Question(CLASSES);
+    directory.forward(leader.get(), question);
+    return question.answer().map(said -> ((ListValue) said).items().stream().map(HostOverview::text).toList())
+        .timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
+  }
+
+  /** @param after the {@code next} of the page before; empty for the first page */
+  public Future<ClientPage> clients(String prefix, String after, int limit) {
+    return everywhere().compose(views -> onWorker(() -> {
+      List<Client> page = OverviewBuilder.clients(views).values().stream()
+          .filter(client -> client.name().startsWith(prefix) || client.client().equals(prefix))
+          .filter(client -> position(client).compareTo(after) > 0)
+          .sorted(Comparator.comparing(HostOverview::position)).limit(limit + 1L).toList();
+      return page.size() <= limit ? new ClientPage(page, Optional.empty())
+          : new ClientPage(page.subList(0, limit), Optional.of(position(page.get(limit - 1))));
+    }));
+  }
+
+  /** Where the client is in the order: by name, and by id among those of the same name. */
+  private static String position(Client client) {
+    return client.name() + '\0' + client.client();
+  }
+
+  // ---------------------------------------------------------------- end a session
+
+  /**
+   * Ends the session of a client by hand, and frees everything that it holds.
+   *
+   * @param by who wants it, for the log and the client
+   */
+  public Future<EndedSession> end(String client, String by) {
+    return everywhere().compose(views -> {
+      Client known = OverviewBuilder.clients(views).get(client);
+      if (known == null) {
+        throw new BadArguments("there is no client '" + HoldfastException.shortened(client)
+            + "'; 'clients' lists their ids");
+      }
+      List<String> held = views.stream().flatMap(view -> heldBy(client, view)).toList();
+      List<Future<?>> ends = new ArrayList<>();
+      ends.add(endHere(client, by));
+      for (String node : directory.otherNodes()) {
+        Question question = new Question(END, Value.of(client), Value.of(by));
+        directory.forward(node, question);
+        ends.add(question.answer());
+      }
+      return Future.all(ends).map(ended -> {
+        log.warn("{} ended the session of client {}, '{}'. It held {}, and {} of its calls waited", by, client,
+            known.name(), held, known.waits());
+        history.happened(clock.nowMs(), by + " ended the session of " + known.label());
+        return new EndedSession(client, known.name(), held, known.waits());
+      });
+    });
+  }
+
+  /** The names of the objects of a host that the client holds. */
+  private static Stream<String> heldBy(String client, NodeView view) {
+    return view.objects().stream().filter(object -> object.who().holders().stream()
+        .anyMatch(hold -> hold.client().equals(client))).map(InUse::name);
+  }
+
+  /** The same on this host. */
+  private Future<Void> endHere(String client, String by) {
+    return here().compose(view -> Future.all(sessions.all().filter(session -> ClientId.of(session.id()).equals(client))
+        .map(session -> end(session, by)).toList()).map(ended -> {
+          heldBy(client, view).map(objects::running).filter(Objects::nonNull)
+              .forEach(object -> object.release(client));
+          return null;
+        }));
+  }
+
+  /** The node to which the client is connected ends its session, or if there is none, the one that keeps it. */
+  private Future<Void> end(Session session, String by) {
+    if (!session.isAttachedHere() && !(directory.decides() && session.attachment() == null)) {
+      return Future.succeededFuture();
+    }
+    return sessions.end(session, new Denied("this session was ended by " + by + "; everything that it held was "
+        + "released. Connect again for a new one"));
+  }
+
+  /** Who a caller is, for the log and for people. @param session null for none */
+  public String describe(String session) {
+    Session known = session == null ? null : sessions.find(session);
+    return known == null ? "code in the cluster" : (known.user().isEmpty() ? "a client with the shared key"
+        : "user '" + known.user() + "'") + " (client " + ClientId.of(session) + ")";
+  }
+}

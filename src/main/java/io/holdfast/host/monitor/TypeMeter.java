@@ -1,0 +1,130 @@
+package io.holdfast.host.monitor;
+
+import io.holdfast.error.ErrorCode;
+import io.holdfast.host.HostOperations.OperationStats;
+import io.holdfast.object.CallMeter;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectType;
+import io.holdfast.overview.Loss;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The metrics of the objects of one type. Thread-safe. */
+@ApiStatus.Internal
+public final class TypeMeter implements CallMeter {
+  /** The name under which calls of unknown operations are counted together. */
+  public static final String OTHER = "(no such operation)";
+
+  private final MeterRegistry registry;
+  private final ObjectType type;
+  private final LongAdder objects = new LongAdder();
+  private final Map<String, OperationMeter> operations = new ConcurrentHashMap<>(); // those that were called
+
+  public TypeMeter(MeterRegistry registry, ObjectType type) {
+    this.registry = registry;
+    this.type = type;
+    Gauge.builder("holdfast.objects", objects, LongAdder::sum).tag("type", type.name())
+        .description("Loaded objects").register(registry);
+  }
+
+  private final class OperationMeter {
+    private final String operation;
+    private final Tags tags;
+    private final Counter calls;
+    private final Timer turns;
+    private final LongAdder parked = new LongAdder();
+    private final Map<ErrorCode, Counter> failures = new ConcurrentSkipListMap<>();
+
+    OperationMeter(String operation) {
+      this.operation = operation;
+      tags = Tags.of("type", type.name(), "operation", operation);
+      calls = Counter.builder("holdfast.calls").tags(tags).description("Calls").register(registry);
+      turns = Timer.builder("holdfast.turns").tags(tags)
+          .description("Time to run a call and send its answers, of one call in sixteen").register(registry);
+      Gauge.builder("holdfast.parked", parked, LongAdder::sum).tags(tags).description("Calls that wait now")
+          .register(registry);
+    }
+
+    OperationStats stats() {
+      Map<Value, Value> failed = new LinkedHashMap<>();
+      failures.forEach((code, counter) -> failed.put(Value.of(code.label()), Value.of((long) counter.count())));
+      return new OperationStats(type.name(), operation, (long) calls.count(), new DictValue(failed), parked.sum(),
+          turns.count(), turns.mean(TimeUnit.MICROSECONDS), turns.max(TimeUnit.MICROSECONDS));
+    }
+  }
+
+  private OperationMeter meter(String operation) {
+    OperationMeter meter = operations.get(operation);
+    if (meter != null) {
+      return meter;
+    }
+    boolean known = type.model().find(operation) != null || ObjectOperations.MODEL.find(operation) != null;
+    return operations.computeIfAbsent(known ? operation : OTHER, OperationMeter::new);
+  }
+
+  @Override
+  public void called(String operation) {
+    meter(operation).calls.increment();
+  }
+
+  @Override
+  public void timed(String operation, long nanos) {
+    meter(operation).turns.record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void failed(String operation, ErrorCode code) {
+    OperationMeter meter = meter(operation);
+    meter.failures.computeIfAbsent(code, first -> Counter.builder("holdfast.failures")
+        .tags(meter.tags.and("code", code.label())).description("Calls that failed, by error").register(registry))
+        .increment();
+  }
+
+  @Override
+  public void parked(String operation, int more) {
+    meter(operation).parked.add(more);
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    Counter.builder("holdfast.losses").description("What objects dropped, or failed to do by themselves")
+        .tags("type", type.name(), "outcome", loss.outcome().name().toLowerCase(Locale.ROOT), "what", loss.what())
+        .register(registry).increment(loss.count());
+  }
+
+  @Override
+  public void objects(int more) {
+    objects.add(more);
+  }
+
+  public long calls() {
+    return (long) operations.values().stream().mapToDouble(meter -> meter.calls.count()).sum();
+  }
+
+  public long failures() {
+    return (long) operations.values().stream().flatMap(meter -> meter.failures.values().stream())
+        .mapToDouble(Counter::count).sum();
+  }
+
+  public long objects() {
+    return objects.sum();
+  }
+
+  public Stream<OperationStats> operations() {
+    return operations.values().stream().map(OperationMeter::stats);
+  }
+}

@@ -1,0 +1,231 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.actor.ActorClasses;
+import io.holdfast.actor.ActorHost;
+import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.StoredActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.WrongType;
+import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.journal.Journal;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
+import io.holdfast.object.CallMeter;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectLimits;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The actors of this host: an {@link ActorTable} while it leads, and what that needs of the host. An object that is no
+ * actor and has a name already keeps it. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class HostedActors implements ActorHost {
+  private final ActorClasses classes;
+  private final List<Loop> loops;
+  private final ObjectVerticle.ObjectServices services;
+  private final LocalObjects objects;
+  private final Directory directory;
+  private volatile ActorTable table; // null unless this host leads
+  private Routes router;
+  private Function<CallData, Future<Value>> reader;
+
+  public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory) {
+    classes = ActorClasses.of(vertx);
+    loops = Loop.allOf(vertx, services.time());
+    this.services = services;
+    this.objects = objects;
+    this.directory = directory;
+  }
+
+  /** To be called before the journal starts. @param reads does {@link #read} */
+  public void connect(Routes calls, Function<CallData, Future<Value>> reads) {
+    router = calls;
+    reader = reads;
+  }
+
+  public ActorClasses classes() {
+    return classes;
+  }
+
+  // ---------------------------------------------------------------- this host leads, or no longer does
+
+  synchronized void own(Collection<StoredActor> stored) {
+    table = new ActorTable(this, classes, loops, stored);
+  }
+
+  /** Another host leads. Looks at every actor. */
+  synchronized void disown(HoldfastException reason) {
+    ActorTable before = table;
+    table = null;
+    if (before != null) {
+      before.close(reason);
+      before.uncount();
+    }
+  }
+
+  /** The host stops. The table stays, so that a snapshot that is being made fails. */
+  public Future<?> end(HoldfastException reason) {
+    return leading().<Future<?>>map(now -> now.close(reason)).orElse(Future.succeededFuture());
+  }
+
+  /** Empty unless this host leads. */
+  public Optional<ActorTable> leading() {
+    return Optional.ofNullable(table);
+  }
+
+  public int size() {
+    ActorTable now = table;
+    return now == null ? 0 : now.size();
+  }
+
+  /** The statistics with actors among the objects. A meter does not count them: most are never loaded. */
+  public Stats countedIn(Stats stats) {
+    Map<Value, Value> byType = new LinkedHashMap<>(stats.objects().entries());
+    leading().ifPresent(now -> now.use().stream().filter(use -> use.actors() > 0)
+        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors()))));
+    return new Stats(stats.node(), stats.uptimeMs(), new DictValue(byType), stats.sessions(), stats.entrances(),
+        stats.operations());
+  }
+
+  /** A sentence for each type whose objects this host cannot run, for want of the right class. */
+  public List<String> problems() {
+    return Stream.concat(services.unfit().sentences().values().stream(),
+        leading().stream().flatMap(now -> now.problems().stream())).toList();
+  }
+
+  // ---------------------------------------------------------------- names
+
+  /** The table that runs the calls of this name; null if it is no actor's, or this host does not lead. */
+  public ActorTable tableOf(String name) {
+    ActorTable now = table;
+    return now != null && now.covers(name) && (directory.placeOf(name).isEmpty() || now.has(name)) ? now : null;
+  }
+
+  /** Whether a new object cannot have this name. */
+  public boolean reserves(String name) {
+    String type = ActorNames.type(name);
+    return type != null && classes.model(type) != null || tableOf(name) != null;
+  }
+
+  /**
+   * The actor of a name that {@link #tableOf} knows. It has no incarnation: a reference to an actor means its name.
+   *
+   * @throws BadArguments if no key has this name
+   */
+  public static Created found(String name) {
+    ActorNames.key(name);
+    return new Created(name, ActorNames.type(name), CallTarget.ANY, false);
+  }
+
+  /** The answer to {@code create} with a name that is {@link #reserves reserved}, or with a type of actors. */
+  public static Created created(String type, Optional<String> name, DictValue options) {
+    if (name.isEmpty() || !type.equals(ActorNames.type(name.get()))) {
+      throw new BadArguments(type + " is a type of actors, whose names are " + type + "/KEY; call such a name");
+    } else if (!options.entries().isEmpty()) {
+      throw new BadArguments("'" + name.get() + "' is an actor, and takes no options; leave them out");
+    }
+    return found(name.get());
+  }
+
+  public static WrongType isReserved(String name) {
+    String type = ActorNames.type(name);
+    return new WrongType("the names that begin with " + type + "/ are those of the actors of the type " + type
+        + "; use another name than '" + name + "'");
+  }
+
+  /** The error for a name that no object has, if it may be meant as an actor's; else null. */
+  public NoSuchObject unknownType(String name) {
+    String type = Names.isAnonymous(name) ? null : ActorNames.type(name);
+    return type == null || !directory.isUnused(name) ? null
+        : new NoSuchObject(Missing.noSuchObject(name).getMessage() + ". If you mean an actor: "
+            + classes.missing(type));
+  }
+
+  /** Whether the call is a message of an actor that an earlier leader has sent. */
+  public boolean isStale(Call call) {
+    ActorTable now = table;
+    return Caller.OF_MESSAGES.equals(call.caller().session()) && (now == null || !now.hasSent(call));
+  }
+
+  // ---------------------------------------------------------------- ActorHost
+
+  @Override
+  public Journal journal() {
+    return services.journal();
+  }
+
+  @Override
+  public SessionLedger sessions() {
+    return services.sessions();
+  }
+
+  @Override
+  public ObjectLimits limits() {
+    return services.limits();
+  }
+
+  @Override
+  public CallMeter meter(ObjectType type) {
+    return services.meters().apply(type);
+  }
+
+  @Override
+  public String refusalOfGrowth() {
+    return services.shortOfMemory().getAsBoolean() ? LocalObjects.SHORT_OF_MEMORY : null;
+  }
+
+  @Override
+  public String refusalOfObject() {
+    return objects.refusalOfCount(objects.size() + 1);
+  }
+
+  @Override
+  public List<QuotaAccount> quotasOf(String name) {
+    return objects.quotasOf(name);
+  }
+
+  @Override
+  public boolean hasObject(String name) {
+    return objects.has(name) || tableOf(name) == null;
+  }
+
+  @Override
+  public void deliver(Call message, boolean onlyHere) {
+    if (!directory.decides() || !router.isOpen()) {
+      message.fail(new Unavailable("this host does not lead now; the leader sends the message again"));
+    } else if (!onlyHere) {
+      router.call(message);
+    } else if (!router.callHere(message)) {
+      message.fail(new Unavailable("its target is not at this host; the message is sent again"));
+    }
+  }
+
+  @Override
+  public Future<Value> read(CallData question) {
+    return reader.apply(question);
+  }
+}

@@ -1,0 +1,109 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.actor.StoredActor;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectType;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The types of which a host can make objects. Thread-safe. */
+@ApiStatus.Internal
+public final class KnownTypes {
+  private final Map<String, ObjectType> types = new ConcurrentHashMap<>();
+  /** The operations that take a call to make later, by name; several types may have one of that name. */
+  private final Map<String, Set<OperationModel>> planning = new ConcurrentHashMap<>();
+
+  public KnownTypes(Collection<ObjectType> types) {
+    types.forEach(this::add);
+  }
+
+  /**
+   * Adds a type.
+   *
+   * @return false if it is known already
+   * @throws IllegalArgumentException if another class has declared a type of that name
+   */
+  public boolean add(ObjectType type) {
+    notePlanning(type.model());
+    ObjectType there = types.putIfAbsent(type.name(), type);
+    if (there != null && there.model().declaration() != type.model().declaration()) {
+      throw new IllegalArgumentException("the type '" + type.name() + "' is already declared by "
+          + there.model().declaration().getName());
+    }
+    return there == null;
+  }
+
+  /** Notes the operations of a type that take a call to make later. */
+  public void notePlanning(TypeModel model) {
+    model.operations().stream().filter(operation -> operation.parameters().stream()
+        .anyMatch(parameter -> parameter.type() == ObjectCall.class))
+        .forEach(operation -> planning.computeIfAbsent(operation.name(), first -> ConcurrentHashMap.newKeySet())
+            .add(operation));
+  }
+
+  /** The type with this name; null if it is unknown. */
+  public ObjectType find(String name) {
+    return types.get(name);
+  }
+
+  /**
+   * The calls that this one asks an object to make later. Whoever makes it needs the permission for them, too.
+   *
+   * @throws BadArguments for a batch that is malformed
+   */
+  public List<ObjectCall> callsIn(Call call) {
+    return !call.operation().equals("batch") ? callsIn(call.operation(), call.arguments())
+        : ObjectOperations.callsOfBatch(call.arguments()).stream()
+            .flatMap(one -> callsIn(one.op(), Arguments.of(one.args())).stream()).toList();
+  }
+
+  /** Whether a type has an operation of this name that takes a call to make later. */
+  public boolean planCalls(String operation) {
+    return planning.containsKey(operation);
+  }
+
+  private List<ObjectCall> callsIn(String name, Arguments arguments) {
+    Set<OperationModel> operations = planning.get(name);
+    return operations == null ? List.of()
+        : operations.stream().flatMap(operation -> callsIn(operation, arguments)).toList();
+  }
+
+  private static Stream<ObjectCall> callsIn(OperationModel operation, Arguments arguments) {
+    try {
+      return Arrays.stream(operation.bind(arguments)).filter(ObjectCall.class::isInstance).map(ObjectCall.class::cast);
+    } catch (BadArguments ofAnotherType) { // which has an operation of that name, with other parameters
+      return Stream.empty();
+    }
+  }
+
+  /** All types, by name. */
+  public List<ObjectType> sorted() {
+    return types.values().stream().sorted(Comparator.comparing(ObjectType::name)).toList();
+  }
+
+  /** The codecs for the facts of those types whose objects a journal can keep. */
+  public Map<String, FactCodec> codecs() {
+    Map<String, FactCodec> codecs = new HashMap<>(Map.of(StoredActor.type().name(), StoredActor.type().facts()));
+    types.forEach((name, type) -> {
+      if (type.isReplicated()) {
+        codecs.put(name, type.facts());
+      }
+    });
+    return codecs;
+  }
+}

@@ -1,0 +1,83 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.objects.RestoredObject.Dormant;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.object.HostNotes;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.QuotaAccount;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * An object of this JVM, from the moment that its name is taken: being created, running, or restored from the journal
+ * and not called yet. {@link LocalObjects} changes it. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class LocalObject {
+  public final String name;
+  final String creator; // the user; null for none
+  List<QuotaAccount> accounts; // guarded by the Quotas; null while they do not know the object
+  public final boolean lasts; // the journal keeps it
+  final Promise<ObjectVerticle> made = Promise.promise();
+  final Promise<Void> deployed = Promise.promise(); // or failed; may not be durable yet
+  public volatile ObjectVerticle verticle; // null before it is created, and while it is dormant
+  volatile boolean revived; // it existed before this host was started
+  volatile Dormant dormant; // null unless its class is missing
+  final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
+  volatile Future<String> deployment;
+
+  LocalObject(String name, DictValue options, boolean lasts) {
+    creator = HostNotes.creator(options);
+    this.name = name;
+    this.lasts = lasts;
+  }
+
+  /** Whether it existed before this host was started or elected. */
+  public boolean isFromJournal() {
+    return revived || dormant != null;
+  }
+
+  /** Deploys the object first, if it comes from the journal and has not been called yet. */
+  public Future<ObjectVerticle> made() {
+    Dormant sleeper = dormant;
+    if (sleeper != null) {
+      return Future.failedFuture(new Unavailable("'" + name + "' is in the journal but cannot be used now: "
+          + sleeper.why() + "; start the host with that class (--classpath, --deploy)"));
+    }
+    Runnable first = wake.getAndSet(null);
+    if (first != null) {
+      first.run();
+    }
+    return made.future();
+  }
+
+  /** The state for a snapshot; empty if the object is gone or was never created. */
+  Future<Optional<Captured>> capture() {
+    Dormant sleeper = dormant;
+    if (sleeper != null) {
+      return Future.succeededFuture(Optional.of(sleeper.capture()));
+    }
+    return made().compose(ObjectVerticle::capture).map(Optional::of)
+        .recover(failed -> Future.succeededFuture(!revived && made.future().failed() || verticle.runtime().isClosed()
+            ? Optional.empty() : Optional.of(Captured.asItWasKept(described()))));
+  }
+
+  /** The object as callers see it; null before it can be called. */
+  public Made shown() {
+    Dormant sleeper = dormant;
+    return sleeper != null ? sleeper.made() : revived || made.future().succeeded() ? described() : null;
+  }
+
+  private Made described() {
+    ObjectRuntime object = verticle.runtime();
+    return new Made(name, object.incarnation(), object.type().name(), object.options());
+  }
+}

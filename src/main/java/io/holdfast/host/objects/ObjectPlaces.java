@@ -1,0 +1,126 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.model.Names;
+import io.holdfast.wire.LruMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Where the objects are that live in the memory of other nodes. The owner of the cluster's objects knows all of them;
+ * the other nodes remember what they have asked for. The name of an anonymous object says where it is:
+ * {@code ~node.random}. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ObjectPlaces {
+  /** In place of a node, in the names of anonymous objects that the log keeps. */
+  static final String OWNER = "owner";
+
+  private static final int MOST_REMEMBERED = 100_000;
+  private static final int MOST_LOST = 100_000;
+
+  private final String nodeId;
+  private final Predicate<String> isMember;
+  private final Map<String, String> nodes = new ConcurrentHashMap<>(); // by the object's name
+  private final LruMap<String, Boolean> lost = new LruMap<>(MOST_LOST); // guarded by itself
+
+  public ObjectPlaces(String nodeId, Predicate<String> isMember) {
+    this.nodeId = nodeId;
+    this.isMember = isMember;
+  }
+
+  /** The name of an anonymous object. */
+  public static String anonymous(String node, String id) {
+    return "~" + node + "." + id;
+  }
+
+  /** Whether the name itself says which node has the object, so that the owner need not be asked. */
+  public static boolean saysNode(String name) {
+    return Names.isAnonymous(name) && !nodeOfAnonymous(name).equals(OWNER);
+  }
+
+  private static String nodeOfAnonymous(String name) {
+    int dot = name.lastIndexOf('.');
+    return dot < 0 ? "" : name.substring(1, dot);
+  }
+
+  /** The other node that has the object, if that is known. */
+  public Optional<String> find(String name) {
+    if (!Names.isAnonymous(name)) {
+      return Optional.ofNullable(nodes.get(name));
+    }
+    String node = nodeOfAnonymous(name);
+    return node.equals(nodeId) || !isMember.test(node) ? Optional.empty() : Optional.of(node);
+  }
+
+  /** Why nobody has the object. */
+  public HoldfastException missing(String name) {
+    boolean wasLost;
+    synchronized (lost) {
+      wasLost = lost.containsKey(name);
+    }
+    if (wasLost) {
+      return new ObjectGone("'" + name + "' was lost with its node, which has left the cluster; ask for the name again "
+          + "to get a new one");
+    }
+    return Names.isAnonymous(name) && !isMember.test(nodeOfAnonymous(name)) ? Missing.gone(name)
+        : Missing.noSuchObject(name);
+  }
+
+  /** Another node has said so; it can be asked again. */
+  public void remember(String name, String node) {
+    if (name.isEmpty() || Names.isAnonymous(name)) {
+      return;
+    }
+    if (nodes.size() >= MOST_REMEMBERED) {
+      nodes.clear(); // happens rarely
+    }
+    nodes.put(name, node);
+  }
+
+  public void forget(String name, String node) {
+    nodes.remove(name, node);
+  }
+
+  /**
+   * At the owner: gives the name to that node, unless it is taken.
+   *
+   * @param isHere whether this node has an object of that name
+   * @return the node that has it
+   */
+  public String claim(String name, String node, Predicate<String> isHere) {
+    String at = nodes.compute(name, (key, now) -> now != null ? now : isHere.test(name) ? null : node);
+    return at == null ? nodeId : at;
+  }
+
+  /** At the owner: runs the task unless another node has the name. No node can claim it meanwhile. */
+  public String reserve(String name, Runnable task) {
+    String[] other = new String[1];
+    nodes.compute(name, (key, at) -> {
+      other[0] = at;
+      if (at == null) {
+        task.run();
+      }
+      return at;
+    });
+    return other[0] == null ? nodeId : other[0];
+  }
+
+  /** The node has left, and its objects are lost. @return whether there were any */
+  public boolean left(String node) {
+    boolean any = false;
+    for (Map.Entry<String, String> each : nodes.entrySet()) {
+      if (each.getValue().equals(node) && nodes.remove(each.getKey(), node)) {
+        any = true;
+        synchronized (lost) {
+          lost.put(each.getKey(), true);
+        }
+      }
+    }
+    return any;
+  }
+}

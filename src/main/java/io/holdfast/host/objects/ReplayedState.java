@@ -1,0 +1,163 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.actor.StoredActor;
+import io.holdfast.error.HoldfastException.Broken;
+import io.holdfast.host.objects.RestoredObject.Dormant;
+import io.holdfast.host.objects.RestoredObject.Loaded;
+import io.holdfast.host.objects.RestoredObject.OfActor;
+import io.holdfast.host.session.SessionRegistry;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Dropped;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.snapshot.StoredObject;
+import io.holdfast.object.HostNotes;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.ObjectVerticle.ObjectServices;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What a log says, as far as it was read: its objects, without a context, and its sessions. One thread at a time
+ * replays; any may read the counts.
+ */
+@ApiStatus.Internal
+public final class ReplayedState {
+  private final KnownTypes types;
+  private final ObjectServices services;
+  private final StandIns standIns;
+  private final SessionRegistry sessions = new SessionRegistry();
+  private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
+  private final StoredActor.Replay restoredActors = new StoredActor.Replay(sessions::lives);
+  private final AtomicLong facts = new AtomicLong();
+
+  /** @param standIns null if the objects will not be called */
+  ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns) {
+    this.types = types;
+    this.services = services;
+    this.standIns = standIns;
+  }
+
+  /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
+  public static ReplayedState withoutHost(Collection<ObjectType> types) {
+    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null);
+  }
+
+  public KnownTypes types() {
+    return types;
+  }
+
+  public SessionRegistry sessions() {
+    return sessions;
+  }
+
+  Collection<RestoredObject> objects() {
+    return restored.values();
+  }
+
+  long facts() {
+    return facts.get();
+  }
+
+  public void replay(StoredRecord record) {
+    if (record instanceof Turn turn) {
+      facts.addAndGet(turn.facts().size());
+      sessions.progress(turn.sessions());
+      if (turn.facts().stream().anyMatch(FactCodec::isEnd)) { // also for an object that cannot be loaded
+        restored.remove(turn.incarnation());
+      } else {
+        replay(turn.incarnation(), turn);
+      }
+    } else if (record instanceof Made made) {
+      restore(made);
+    } else if (record instanceof Kept kept) {
+      sessions.progress(kept.sessions());
+      restore(kept.made());
+      replay(kept.made().incarnation(), kept);
+    } else if (record instanceof KeptFacts more) {
+      facts.addAndGet(more.facts().size());
+      replay(more.incarnation(), more);
+    } else if (record instanceof Dropped dropped) {
+      restored.remove(dropped.incarnation());
+      if (dropped.caller() != null) {
+        sessions.dropped(dropped.caller(), sessions.floor(dropped.caller().session()));
+      }
+    } else if (record instanceof KeptDrop drop) {
+      sessions.dropped(drop.caller(), 0);
+    } else if (record instanceof SessionOpened opened) {
+      sessions.opened(opened);
+    } else if (record instanceof SessionEnded ended) {
+      sessions.ended(ended.session());
+    }
+  }
+
+  private void replay(long incarnation, StoredRecord record) {
+    RestoredObject object = restored.get(incarnation);
+    if (object != null) { // else it was dropped while the snapshot was made, and its end follows
+      object.replay(record);
+    }
+  }
+
+  /** Ignores an object that was already restored from a snapshot. */
+  private void restore(Made made) {
+    if (made.type().equals(StoredActor.type().name())) {
+      restored.computeIfAbsent(made.incarnation(), first -> new OfActor(restoredActors.add(made)));
+    } else if (standIns != null || !StandIns.needsWorkers(made)) {
+      restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
+    }
+  }
+
+  /** Makes the object of its records. It stays dormant if there is no class that can be made. */
+  RestoredObject load(Made made, StoredObject stored) {
+    ObjectType type = types.find(made.type());
+    boolean isStandIn = HostNotes.isStandIn(made);
+    if (!isStandIn && type == null) {
+      return new Dormant(made, stored, "no class of the type '" + made.type() + "' is deployed here");
+    } else if (!isStandIn && !type.isReplicated()) {
+      return new Dormant(made, stored, "its class has no state form, but the class that wrote it had; implement "
+          + "StateForm");
+    }
+    try {
+      Loaded object = new Loaded(made, isStandIn ? standIns.restore(made, services) : make(made, type));
+      stored.read(object::replay);
+      return object;
+    } catch (RuntimeException | Error e) { // a user's constructor
+      return new Dormant(made, stored, "its class '" + made.type() + "' could not be made: " + e.getMessage());
+    }
+  }
+
+  /** Makes the object without its facts. Throws what the constructor of its class throws. */
+  public ObjectVerticle make(Made made, ObjectType type) {
+    return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
+        true, services);
+  }
+
+  /**
+   * Passes on the restored objects, sorted by name, and forgets each of them.
+   *
+   * @throws Broken naming the object whose facts do not give its state
+   */
+  public void give(Predicate<String> names, Consumer<Captured> taker) {
+    Map<String, Long> byName = new TreeMap<>();
+    restored.forEach((incarnation, object) -> byName.put(object.made().object(), incarnation));
+    byName.forEach((name, incarnation) -> {
+      if (names.test(name)) {
+        taker.accept(restored.remove(incarnation).capture());
+      }
+    });
+  }
+}

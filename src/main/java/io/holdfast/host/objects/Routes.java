@@ -1,0 +1,20 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.model.Call;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The router, as the parts see it that it uses itself. Thread-safe. */
+@ApiStatus.Internal
+public interface Routes {
+  /** Sends a call of trusted code to the place where it runs, at any node. */
+  void call(Call call);
+
+  /** Runs a call of another node. Returns false if its object is not here; the call is not answered then. */
+  boolean callHere(Call call);
+
+  /** Whether the host has begun to take calls. */
+  boolean isOpen();
+
+  /** Whether it has stopped to. */
+  boolean isClosed();
+}

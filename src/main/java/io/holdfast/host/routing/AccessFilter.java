@@ -1,0 +1,200 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.access.Decision;
+import io.holdfast.access.Permission;
+import io.holdfast.access.Principal;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.session.Session;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.BatchedCall;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TypeModel;
+import io.holdfast.object.JointTurn;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Lets those calls of users pass that their permissions allow, before they are sent on their way. Calls of everybody
+ * else never come here: whoever has the shared key or runs in a JVM of the cluster is trusted. Thread-safe.
+ */
+final class AccessFilter {
+  private final Router router;
+  private final LocalObjects objects;
+  private final HostService host;
+  private final SessionTable sessions;
+
+  AccessFilter(Router router, LocalObjects objects, HostService host, SessionTable sessions) {
+    this.router = router;
+    this.objects = objects;
+    this.host = host;
+    this.sessions = sessions;
+  }
+
+  void call(Call call, Principal user) {
+    Session session = call.caller().session() == null ? null : sessions.find(call.caller().session());
+    if (call.target().name().isEmpty()) {
+      router.call(call, new UserService(host.of(call), user, session));
+      return;
+    }
+    List<ObjectCall> later;
+    try {
+      if (call.operation().equals(JointTurn.OPERATION)) {
+        batch(call, user, session);
+        return;
+      }
+      later = host.callsIn(call);
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+      return;
+    }
+    if (later.isEmpty()) {
+      pass(call, user, session, router::call);
+    } else {
+      Future.all(later.stream().map(one -> mayMake(one, call, user, session)).toList())
+          .onSuccess(all -> pass(call, user, session, router::call)).onFailure(e -> call.fail((HoldfastException) e));
+    }
+  }
+
+  /** A batch over several objects may be made by whoever may make each of its calls, whatever their arguments. */
+  private void batch(Call call, Principal user, Session session) {
+    Future.all(JointTurn.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session)).toList())
+        .onSuccess(calls -> router.call(Router.inPlaceOf(call, call.data().asking(call.target(), call.operation(),
+            JointTurn.arguments(calls.list())))))
+        .onFailure(e -> call.fail((HoldfastException) e));
+  }
+
+  /** @return the call for the object that was looked at alone */
+  private Future<BatchedCall> permitted(BatchedCall one, Call batch, Principal user, Session session) {
+    PromisedCall call = new PromisedCall(new CallData(new CallTarget(one.object(),
+        one.incarnation().orElse(CallTarget.ANY)), one.op(), Arguments.none(), batch.caller(), Call.NO_DEADLINE,
+        batch.guard(), null));
+    if (host.plansCalls(one.op())) {
+      call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
+          + "because it plans calls; make it alone"));
+    } else {
+      pass(call, user, session, allowed -> allowed.succeed(Value.of(allowed.target().incarnation())));
+    }
+    return call.answer().map(life -> one.at(((IntValue) life).value()));
+  }
+
+  /** A call that an object is asked to make later. @return fails as it would if the user made it now */
+  private Future<Value> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
+    PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
+        asked.caller());
+    if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION) || !host.callsIn(call).isEmpty()) {
+      call.fail(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only calls of "
+          + "objects, and none that plan others"));
+    } else {
+      pass(call, user, session, allowed -> allowed.succeed(Value.none()));
+    }
+    return call.answer();
+  }
+
+  /** @param next gets the call if the user may make it */
+  private void pass(Call call, Principal user, Session session, Consumer<Call> next) {
+    String name = call.target().name();
+    if (session != null && session.hasMade(name)) {
+      next.accept(call);
+      return;
+    }
+    Set<String> operations;
+    try {
+      operations = operations(call);
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+      return;
+    }
+    boolean dependsOnCall = false;
+    for (String operation : operations) {
+      Decision decision = user.decide(name, operation);
+      if (decision == Decision.DENIED) {
+        call.fail(user.denied(name, operation));
+        return;
+      }
+      dependsOnCall |= decision == Decision.DEPENDS_ON_CALL;
+    }
+    if (dependsOnCall) {
+      passIfDetailsAllow(call, user, operations, next);
+    } else {
+      next.accept(call);
+    }
+  }
+
+  /** What the call does. A batch does what is in it, and may be made by whoever may do all of that. */
+  private static Set<String> operations(Call call) {
+    Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.callsOfBatch(call.arguments()).stream()
+        .map(ObjectOperations.BatchCall::op).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
+    return ofBatch.isEmpty() ? Set.of(call.operation()) : ofBatch;
+  }
+
+  private void passIfDetailsAllow(Call call, Principal user, Set<String> operations, Consumer<Call> next) {
+    String name = call.target().name();
+    ObjectVerticle local = objects.running(name);
+    if (local != null) {
+      TypeModel model = local.runtime().type().model();
+      passIfAllowed(call, user, operations, local.runtime().type().name(), model, local.runtime().incarnation(),
+          next);
+      return;
+    }
+    host.find(name).onSuccess(found -> passIfAllowed(call, user, operations, found.type(),
+        host.model(found), found.incarnation(), next))
+        .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
+  }
+
+  /** @param model null when this node does not know the type: then nothing is known to read but what always does */
+  private void passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
+      long incarnation, Consumer<Call> next) {
+    for (String operation : operations) {
+      OperationModel declared = declared(model, operation);
+      boolean reads = call.guard() == null && declared != null && declared.reads(); // a guard changes the object
+      // those of a batch have arguments of their own; a permission with an argument does not reach them
+      String asked = declared == null || !operation.equals(call.operation()) ? operation
+          : withFirstArgument(declared, call.arguments());
+      if (!user.may(call.target().name(), type, asked, reads)) {
+        call.fail(user.denied(call.target().name(), operation));
+        return;
+      }
+    }
+    next.accept(call.target().incarnation() == CallTarget.ANY ? pinned(call, incarnation) : call);
+  }
+
+  /** Null when this node does not know the operation. */
+  private static OperationModel declared(TypeModel model, String operation) {
+    OperationModel own = model == null ? null : model.find(operation);
+    return own != null ? own : ObjectOperations.MODEL.find(operation);
+  }
+
+  /** What a permission for this argument alone says. The operation by itself unless its first argument is text. */
+  private static String withFirstArgument(OperationModel operation, Arguments arguments) {
+    String parameter = operation.parameters().isEmpty() ? "" : operation.parameters().get(0).name();
+    for (int i = 0; i < arguments.size(); i++) {
+      String name = arguments.name(i);
+      if ((name == null ? i == 0 : name.equals(parameter)) && arguments.value(i) instanceof StringValue text) {
+        return Permission.withArgument(operation.name(), text.value());
+      }
+    }
+    return operation.name();
+  }
+
+  /** The call for the object that was looked at alone: another that gets its name meanwhile may be of another type. */
+  private static Call pinned(Call call, long incarnation) {
+    return Router.inPlaceOf(call, call.data().withIncarnation(incarnation));
+  }
+}

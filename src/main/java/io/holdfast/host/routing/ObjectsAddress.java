@@ -1,0 +1,174 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.session.Session;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.model.Call;
+import io.holdfast.object.BusCall;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryContext;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The host's addresses on the event bus, for verticles of the cluster that send plain messages instead of using a
+ * client.
+ *
+ * <ul>
+ * <li>{@code holdfast.object.NAME}: a call of that object wherever it lives, for messages that are sent on this node.
+ * <li>{@value #OBJECTS}: with the header {@code object: NAME} a call of that object wherever it lives, without the
+ * header a call of the host itself ({@link HostOperations}); the body is the JSON of {@link BusCall}.
+ * <li>{@value #SESSIONS}: {@code {"op": "open", "lease": ms}} answers {@code {"session", "secret", "lease",
+ * "address"}}; the session ends when its lease runs out, so send {@code {"op": "renew", "session", "secret"}} to that
+ * address more often than that, and {@code {"op": "close", …}} in the end.
+ * </ul>
+ *
+ * <p>On a node that runs Holdfast, as a host or as a client, such a message is routed directly and fails promptly if
+ * the object's host dies. On any other node of the cluster the event bus gives the message to any host. If that host
+ * dies first, the message is lost and the sender is not told: set a send timeout there, and repeat what timed out. With
+ * {@code session} and {@code call} a repeated call runs at most once.
+ */
+@ApiStatus.Internal
+public final class ObjectsAddress {
+  static final String OBJECTS = "holdfast.objects";
+  static final String SESSIONS = "holdfast.sessions";
+  private static final String OBJECT_HEADER = "object";
+  private static final long DEFAULT_LEASE_MS = 10_000;
+
+  private final Vertx vertx;
+  private final Router router;
+  private final SessionTable sessions;
+  private final Clock clock;
+  private final String ownSessions;
+  private final boolean ownsObjects;
+  private final Predicate<String> listensHere; // whether an object has a consumer at its own address
+  private final Handler<DeliveryContext<Object>> shortcut = this::takeHere;
+  private final List<MessageConsumer<?>> consumers = new ArrayList<>();
+  // Sessions of this address have no connection: each renewal attaches and detaches, which restarts the lease.
+  private final Session.Attachment renewal = new Session.Attachment() {
+    @Override
+    public Future<Void> displaced() {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public boolean isConnection() {
+      return false;
+    }
+  };
+
+  public ObjectsAddress(Vertx vertx, Router router, SessionTable sessions, Clock clock, String nodeId,
+      boolean ownsObjects,
+      Predicate<String> listensHere) {
+    this.listensHere = listensHere;
+    this.vertx = vertx;
+    this.router = router;
+    this.sessions = sessions;
+    this.clock = clock;
+    this.ownSessions = SESSIONS + "." + nodeId;
+    this.ownsObjects = ownsObjects;
+  }
+
+  public Future<Void> open() {
+    vertx.eventBus().addOutboundInterceptor(shortcut);
+    if (ownsObjects) {
+      consumers.add(vertx.eventBus().consumer(OBJECTS, message -> receiveCall(message, message.body())));
+      consumers.add(vertx.eventBus().consumer(SESSIONS, message -> receiveSession(message, message.body())));
+    }
+    consumers.add(vertx.eventBus().consumer(ownSessions, message -> receiveSession(message, message.body())));
+    return Future.join(consumers.stream().map(MessageConsumer::completion).toList()).mapEmpty();
+  }
+
+  public Future<Void> close() {
+    vertx.eventBus().removeOutboundInterceptor(shortcut);
+    return Future.join(consumers.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
+  }
+
+  /** Messages sent here stay here: the router knows the way, and hears when a host dies; the event bus does not. */
+  private void takeHere(DeliveryContext<Object> delivery) {
+    Message<Object> message = delivery.message();
+    switch (delivery.send() ? message.address() : "") {
+      case OBJECTS -> receiveCall(message, delivery.body()); // not message.body(): it has none before it is sent
+      case SESSIONS -> receiveSession(message, delivery.body());
+      default -> {
+        String object = delivery.send() ? routed(message.address()) : null;
+        if (object == null) {
+          delivery.next();
+        } else {
+          BusCall.receiveAtItsAddress(message, delivery.body(), object, clock.nowMs(), router::call);
+        }
+      }
+    }
+  }
+
+  /**
+   * The name in the address of an object that has no consumer here; else null. No such address is registered in the
+   * cluster: there may be millions, and an actor has one before it exists.
+   */
+  private String routed(String address) {
+    String name = address.startsWith(ObjectVerticle.ADDRESS_PREFIX)
+        ? address.substring(ObjectVerticle.ADDRESS_PREFIX.length()) : "";
+    return name.isEmpty() || listensHere.test(name) ? null : name;
+  }
+
+  private void receiveCall(Message<?> message, Object sent) {
+    String object = message.headers().get(OBJECT_HEADER);
+    BusCall.receive(message, sent, object == null ? "" : object, clock.nowMs(), router::call);
+  }
+
+  private void receiveSession(Message<?> message, Object sent) {
+    try {
+      if (!(sent instanceof JsonObject body)) {
+        throw new BadArguments("send a JSON object {\"op\": \"open\", \"lease\": ms}");
+      }
+      session(body).onSuccess(message::reply)
+          .onFailure(e -> BusCall.refuse(message, Call.errorOf(e)));
+    } catch (HoldfastException e) {
+      BusCall.refuse(message, e);
+    } catch (ClassCastException | IllegalArgumentException e) {
+      BusCall.refuse(message, new BadArguments("the message at " + SESSIONS + " is malformed: " + e.getMessage()));
+    }
+  }
+
+  private Future<JsonObject> session(JsonObject body) {
+    String operation = String.valueOf(body.getString("op"));
+    Long lease = body.getLong("lease");
+    switch (operation) {
+      case "open":
+        Session opened = sessions.open(lease == null ? DEFAULT_LEASE_MS : lease, renewal);
+        sessions.detach(opened, renewal);
+        return opened.kept().map(kept -> new JsonObject().put("session", opened.id()).put("lease", opened.leaseMs())
+            .put("secret", Base64.getEncoder().encodeToString(opened.secret())).put("address", ownSessions));
+      case "renew":
+        return sessions.resume(body.getString("session"), secret(body), renewal).map(session -> {
+          sessions.detach(session, renewal);
+          return new JsonObject();
+        });
+      case "close":
+        return sessions.resume(body.getString("session"), secret(body), renewal).compose(sessions::end)
+            .map(new JsonObject());
+      default:
+        throw new BadArguments("the operations at " + SESSIONS + " are open, renew and close, not '"
+            + HoldfastException.shortened(operation) + "'");
+    }
+  }
+
+  private static byte[] secret(JsonObject body) {
+    if (body.getString("session") == null || body.getString("secret") == null) {
+      throw new BadArguments("'session' and 'secret' are missing; send those that 'open' returned");
+    }
+    return Base64.getDecoder().decode(body.getString("secret"));
+  }
+}

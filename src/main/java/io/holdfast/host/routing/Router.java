@@ -1,0 +1,308 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.access.Principal;
+import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.AskCall;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.objects.LocalObject;
+import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.Routes;
+import io.holdfast.host.session.Session;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.BatchedCall;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TypeModel;
+import io.holdfast.object.JointTurn;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Sends every call of every entrance to the place where it runs: the host itself, an object of this JVM, or another
+ * node. Thread-safe. The answer may come on any thread.
+ */
+@ApiStatus.Internal
+public final class Router implements Routes {
+  private final LocalObjects objects;
+  private final HostedActors actors;
+  private final Directory directory;
+  private final HostService host;
+  private final HostService hostAlone; // for other nodes
+  private final SessionTable sessions;
+  private final AccessFilter accessFilter;
+  private volatile boolean opened;
+  private volatile boolean closed;
+
+  public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
+      SessionTable sessions) {
+    this.actors = actors;
+    this.sessions = sessions;
+    this.objects = objects;
+    this.directory = directory;
+    this.host = host;
+    hostAlone = host.alone();
+    accessFilter = new AccessFilter(this, objects, host, sessions);
+  }
+
+  /**
+   * Routes a call if the user may make it; otherwise the call fails with {@code Denied}. This is the only place where
+   * permissions are checked, so every entrance for untrusted callers must use it.
+   */
+  public void call(Call call, Principal who) {
+    if (who == Principal.TRUSTED) {
+      call(call);
+    } else if (isBatch(call)) {
+      atFirstObject(call, batch -> accessFilter.call(batch, who));
+    } else {
+      accessFilter.call(call, who);
+    }
+  }
+
+  @Override
+  public void call(Call call) {
+    if (isBatch(call)) {
+      atFirstObject(call, batch -> call(batch, host));
+    } else {
+      call(call, host);
+    }
+  }
+
+  private static boolean isBatch(Call call) {
+    return call.target().name().isEmpty() && call.operation().equals("batch");
+  }
+
+  /** A batch over several objects is a call of the first of them, which remembers its answer. */
+  private static void atFirstObject(Call call, Consumer<Call> next) {
+    try {
+      List<BatchedCall> calls = JointTurn.callsOf(call.arguments());
+      List<CallTarget> targets = JointTurn.targetsOf(calls);
+      if (targets.isEmpty()) {
+        call.succeed(Value.list());
+      } else if (targets.get(0).name().isEmpty()) {
+        throw new BadArguments("a batch takes calls of objects, each with the name of its 'object'");
+      } else {
+        next.accept(inPlaceOf(call, call.data().asking(targets.get(0), JointTurn.OPERATION,
+            JointTurn.arguments(calls))));
+      }
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+    }
+  }
+
+  /** A call whose answer is that of the original. */
+  static Call inPlaceOf(Call original, CallData data) {
+    PromisedCall inner = PromisedCall.inPlaceOf(original, data);
+    inner.answer().onSuccess(original::succeed).onFailure(e -> original.fail((HoldfastException) e));
+    return inner;
+  }
+
+  /** @param service runs the host's own operations for this caller */
+  void call(Call call, HostOperations service) {
+    sessions.enters(call);
+    if (closed || !opened) { // before it is open, the journal may still bring the object back
+      call.fail(new Unavailable(call + " did not run: this host " + (closed ? "has stopped, or is stopping"
+          : "is starting; try again in a moment")));
+    } else if (call.caller().repeatable() && changesNames(call)) {
+      callOnce(call, service);
+    } else {
+      route(call, service);
+    }
+  }
+
+  private static boolean changesNames(Call call) {
+    return call.operation().equals("drop") || call.operation().equals("create") && call.target().name().isEmpty();
+  }
+
+  /** No object can remember the calls that make or drop it, so the session remembers them. */
+  private void callOnce(Call call, HostOperations service) {
+    Session session = sessions.find(call.caller().session());
+    if (session == null) {
+      route(call, service); // is refused there
+      return;
+    }
+    Future<Value> answer;
+    try {
+      answer = session.once(call.caller().callId(), call.operation(), first -> {
+        PromisedCall inner = PromisedCall.inPlaceOf(call, call.data());
+        inner.answer().onComplete(first);
+        route(inner, service);
+      });
+    } catch (HoldfastException refused) {
+      call.fail(refused);
+      return;
+    }
+    answer.onSuccess(result -> {
+      if (result instanceof DictValue created && created.get("name") instanceof StringValue name
+          && Names.isAnonymous(name.value())) {
+        session.made(name.value());
+      }
+      call.succeed(result);
+    }).onFailure(e -> call.fail(Call.errorOf(e)));
+  }
+
+  private void route(Call call, HostOperations service) {
+    if (!callHere(call, service)) {
+      String name = call.target().name();
+      objects.whenGone(name).onSuccess(gone -> directory.call(call))
+          .onFailure(e -> call.fail(Missing.of(call.target(), e)));
+    }
+  }
+
+  @Override
+  public boolean callHere(Call call) {
+    if (closed) {
+      call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
+    } else if (call.caller().repeatable() && changesNames(call) && directory.decides()) {
+      callOnce(call, hostAlone);
+    } else {
+      return callHere(call, hostAlone);
+    }
+    return true;
+  }
+
+  private boolean callHere(Call call, HostOperations service) {
+    String name = call.target().name();
+    ObjectVerticle running = objects.running(name);
+    if (running != null) {
+      if (running.lasts() && !directory.takes(call)) {
+        return false;
+      }
+      sessions.admit(call, () -> dispatch(call, running));
+      return true;
+    }
+    if (name.isEmpty()) {
+      HostService.run(call, service);
+      return true;
+    }
+    LocalObject beingMade = objects.entry(name);
+    if (beingMade == null) {
+      return callActor(call);
+    } else if (beingMade.lasts && !directory.takes(call)) {
+      return false;
+    }
+    beingMade.made().onSuccess(made -> sessions.admit(call, () -> dispatch(call, made)))
+        .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
+    return true;
+  }
+
+  /** @return false if the name is no actor's, or another host runs the actors */
+  private boolean callActor(Call call) {
+    String name = call.target().name();
+    ActorTable table = actors.tableOf(name);
+    if (table == null) {
+      NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? actors.unknownType(name) : null;
+      if (unknown != null) {
+        objects.whenGone(name).onComplete(gone ->
+            call.fail(gone.succeeded() ? unknown : Missing.of(call.target(), gone.cause())));
+      }
+      return unknown != null;
+    } else if (!directory.takes(call)) {
+      return false;
+    } else if (!refusesAsStale(call)) {
+      sessions.admit(call, () -> table.call(call));
+    }
+    return true;
+  }
+
+  /** The present leader sends the message itself, or has done so. */
+  private boolean refusesAsStale(Call call) {
+    boolean isStale = actors.isStale(call);
+    if (isStale) {
+      call.fail(new Unavailable(call + " did not run: it is a message that an earlier leader has sent"));
+    }
+    return isStale;
+  }
+
+  private void dispatch(Call call, ObjectVerticle object) {
+    if (object.lasts() && refusesAsStale(call)) {
+      return;
+    } else if (!call.operation().equals(JointTurn.OPERATION)) {
+      object.dispatch(call);
+      return;
+    }
+    JointTurn batch;
+    try {
+      batch = new JointTurn(call, other -> besides(object, other));
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+      return;
+    }
+    object.dispatch(batch);
+  }
+
+  /** Another object for a batch. Fails if it does not live here. */
+  private Future<ObjectVerticle> besides(ObjectVerticle first, CallTarget other) {
+    String name = other.name();
+    LocalObject entry = objects.entry(name);
+    if (entry == null && actors.reserves(name)) {
+      return Future.failedFuture(ActorTable.takesNoBatch(name));
+    }
+    return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
+        directory.decides() && directory.placeOf(name).isEmpty()
+            ? Missing.of(other, Missing.noSuchObject(name))
+            : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
+                + "', so they cannot be in one batch; make both durable, or call them one by one")));
+  }
+
+  /** Runs a call that an actor makes with {@code ask}, if its operation only reads. */
+  public Future<Value> read(CallData question) {
+    return host.find(question.target().name()).compose(found -> {
+      ObjectVerticle running = objects.running(found.name());
+      TypeModel model = running != null ? running.runtime().type().model() : host.model(found);
+      OperationModel operation = ObjectOperations.MODEL.find(question.operation());
+      operation = operation != null || model == null ? operation : model.operation(question.operation());
+      if (operation == null || !operation.reads()) {
+        throw AskCall.changes(question);
+      }
+      PromisedCall call = new PromisedCall(question.withIncarnation(found.incarnation()));
+      call(call);
+      return call.answer();
+    });
+  }
+
+  /** The type of the object or actor with this name; null if it is not known here. */
+  TypeModel typeOf(String name) {
+    LocalObject entry = objects.entry(name);
+    ObjectVerticle object = entry == null ? null : entry.verticle;
+    String actor = entry == null ? ActorNames.type(name) : null;
+    return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
+  }
+
+  /** Starts to accept calls, after the journal was read. */
+  public void open() {
+    opened = true;
+  }
+
+  public void close() {
+    closed = true;
+  }
+
+  @Override
+  public boolean isOpen() {
+    return opened;
+  }
+
+  @Override
+  public boolean isClosed() {
+    return closed;
+  }
+}

@@ -1,0 +1,166 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.access.Decision;
+import io.holdfast.access.Principal;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.objects.StandIns;
+import io.holdfast.host.session.Session;
+import io.holdfast.model.BatchedCall;
+import io.holdfast.model.Names;
+import io.holdfast.object.HostNotes;
+import io.holdfast.overview.Overview;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The host's own operations, restricted to what one user may do. Everything else is denied or left out. */
+final class UserService implements HostOperations {
+  /** The name that stands for creating an anonymous object. A permission covers it with {@code ~*}. */
+  static final String ANONYMOUS = "~";
+  private static final String HOST = "";
+  /** Classes of every Python worker whose objects run functions that callers send. */
+  private static final Set<String> RUN_CODE = Set.of("Pool", "Barrier");
+
+  private final HostService host;
+  private final Principal user;
+  private final Session session; // null if the caller has none
+
+  UserService(HostService host, Principal user, Session session) {
+    this.host = host;
+    this.user = user;
+    this.session = session;
+  }
+
+  @Override
+  public Future<Created> create(String type, Optional<String> name, DictValue options) {
+    String asked = name.orElse(ANONYMOUS);
+    if (asked.isEmpty() || !user.may(asked, type, "create", false)) {
+      throw user.denied(asked.isEmpty() ? ANONYMOUS : asked, "create");
+    } else if (RUN_CODE.contains(StandIns.classOf(type)) && host.model(type) == null
+        && !user.may(Names.WORKERS, "pool", "run", false)) {
+      throw user.denied(Names.WORKERS, "run");
+    }
+    DictValue signed = HostNotes.with(options, HostNotes.CREATOR, Value.of(user.name()));
+    return host.create(type, name, signed).onSuccess(made -> {
+      if (name.isEmpty() && session != null) {
+        session.made(made.name());
+      }
+    });
+  }
+
+  @Override
+  public Future<Created> find(String name) {
+    Decision decision = name.isEmpty() ? Decision.DENIED : user.decide(name, "find");
+    if (session != null && session.hasMade(name)) {
+      decision = Decision.ALLOWED;
+    }
+    if (decision == Decision.DENIED) {
+      throw user.denied(name, "find");
+    }
+    Future<Created> found = host.find(name);
+    return decision == Decision.ALLOWED ? found : found.map(object -> {
+      if (!user.may(name, object.type(), "find", true)) {
+        throw user.denied(name, "find");
+      }
+      return object;
+    });
+  }
+
+  @Override
+  public Future<Page> list(String prefix, String type, String after, int limit) {
+    return host.list(prefix, type, after, limit).map(page -> new Page(page.objects().stream()
+        .filter(listed -> user.sees(listed.name(), listed.type())).toList(), page.next()));
+  }
+
+  @Override
+  public Future<List<TypeInfo>> types() {
+    return host.types(); // describes the program, not its data
+  }
+
+  @Override
+  public Future<DictValue> status() {
+    require("status", true);
+    return host.status();
+  }
+
+  @Override
+  public Future<Stats> stats() {
+    require("stats", true);
+    return host.stats();
+  }
+
+  @Override
+  public Future<List<String>> reload() {
+    require("reload", false);
+    return host.reload();
+  }
+
+  @Override
+  public Future<ClusterStatus> clusterStatus() {
+    require("cluster_status", true);
+    return host.clusterStatus();
+  }
+
+  @Override
+  public Future<String> clusterAdd(String other) {
+    require("cluster_add", false);
+    return host.clusterAdd(other);
+  }
+
+  @Override
+  public Future<String> clusterRemove(String other) {
+    require("cluster_remove", false);
+    return host.clusterRemove(other);
+  }
+
+  @Override
+  public Future<String> clusterMove(Optional<String> other) {
+    require("cluster_move", false);
+    return host.clusterMove(other);
+  }
+
+  @Override
+  public Future<Overview> overview() {
+    require("overview", true);
+    return host.overview();
+  }
+
+  @Override
+  public Future<ClientPage> clients(String prefix, String after, int limit) {
+    require("clients", true);
+    return host.clients(prefix, after, limit);
+  }
+
+  @Override
+  public Future<EndedSession> endSession(String client) {
+    require("end_session", false);
+    return host.endSession(client);
+  }
+
+  @Override
+  public Future<List<Value>> batch(List<BatchedCall> calls) {
+    return host.batch(calls);
+  }
+
+  @Override
+  public Future<Backup> backup() {
+    require("backup", false);
+    return host.backup();
+  }
+
+  /** The same permission as for {@link #backup}. */
+  @Override
+  public Future<byte[]> backupRead(String id, long from) {
+    require("backup", false);
+    return host.backupRead(id, from);
+  }
+
+  private void require(String operation, boolean reads) {
+    if (!user.may(HOST, "host", operation, reads)) {
+      throw user.denied(HOST, operation);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.holdfast.host.session;
+
+import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.model.Caller;
+import io.holdfast.wire.LruMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What the log says about sessions. A follower fills it from the records that it replays, and goes on with the same
+ * one when it is elected: a leader tells it each record that it appends. So snapshots come from here on both.
+ * Thread-safe.
+ */
+@ApiStatus.Internal
+public final class SessionRegistry {
+  private static final int MOST_ENDED = 10_000;
+
+  private final Map<String, SessionOpened> opened = new ConcurrentHashMap<>();
+  private final Map<String, SortedSet<Long>> drops = new ConcurrentHashMap<>(); // calls that dropped objects
+  private final Map<String, Long> floors = new ConcurrentHashMap<>(); // of all sessions, also of those without a lease
+  /**
+   * The latest sessions that have ended. A host that was cut off does not know it, and may still have their calls. If
+   * such a session came back, a call that has run would run again, because its answer is forgotten.
+   */
+  private final Map<String, Boolean> ended = Collections.synchronizedMap(new LruMap<>(MOST_ENDED));
+
+  public void opened(SessionOpened session) {
+    opened.put(session.session(), session);
+  }
+
+  public void ended(String id) {
+    opened.remove(id);
+    drops.remove(id);
+    floors.remove(id);
+    ended.put(id, true);
+  }
+
+  boolean hasEnded(String id) {
+    return ended.containsKey(id);
+  }
+
+  /** @param floor the session has the answers of all calls below this number */
+  public void dropped(CallNumber caller, long floor) {
+    SortedSet<Long> calls = drops.computeIfAbsent(caller.session(), first -> new ConcurrentSkipListSet<>());
+    calls.headSet(floor).clear();
+    calls.add(caller.callId());
+  }
+
+  /** The sessions had the answers of all their calls below these numbers. */
+  public void progress(List<Progress> progress) {
+    for (Progress one : progress) {
+      // An object that forgets a session still names it in a turn.
+      if (!hasEnded(one.session()) && !one.session().equals(Caller.OF_MESSAGES)) {
+        floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
+      }
+    }
+  }
+
+  Iterable<SessionOpened> all() {
+    return opened.values();
+  }
+
+  /** Whether the session has a lease, and has not ended. */
+  boolean has(String id) {
+    return opened.containsKey(id);
+  }
+
+  /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
+  List<String> known() {
+    return floors.keySet().stream().filter(id -> !opened.containsKey(id)).toList();
+  }
+
+  /** Whether the session has made a change, and has not ended. */
+  public boolean lives(String id) {
+    return floors.containsKey(id);
+  }
+
+  public long floor(String id) {
+    return floors.getOrDefault(id, 0L);
+  }
+
+  Set<Long> drops(String id) {
+    return drops.getOrDefault(id, Collections.emptySortedSet());
+  }
+
+  /** The records for a snapshot or an export: the sessions, then those of their calls that dropped objects. */
+  public List<StoredRecord> records() {
+    List<StoredRecord> records = new ArrayList<>(new TreeMap<>(opened).values());
+    new TreeMap<>(drops).forEach((id, calls) -> {
+      if (opened.containsKey(id)) {
+        new TreeSet<>(calls).forEach(call -> records.add(new KeptDrop(new CallNumber(id, call))));
+      }
+    });
+    return records;
+  }
+
+  /** The records of the sessions that have ended, the earliest first. */
+  public List<SessionEnded> ends() {
+    return Stream.of(ended.keySet().toArray(new String[0])).map(SessionEnded::new).toList();
+  }
+}

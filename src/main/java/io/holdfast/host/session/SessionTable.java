@@ -1,0 +1,568 @@
+package io.holdfast.host.session;
+
+import com.hazelcast.cluster.Member;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.link.NodeCall;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.object.BusCall;
+import io.holdfast.object.Clock;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.overview.Client;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.security.MessageDigest;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The sessions of clients. In a cluster, the owner of the objects has all of them, and the other nodes have those that
+ * their own clients and objects need. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class SessionTable implements SessionLedger {
+  /** How often objects are told which stored answers clients have received, and how many objects at a time. */
+  public static final long SWEEP_EVERY_MS = 1_000;
+  private static final int SWEEP_MEMBERS = 2_000;
+  private static final int ENDED_NAMES = 1_000;
+  private static final long LOOK_AT_DISK_MS = 100;
+
+  private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
+  private final AtomicInteger count = new AtomicInteger();
+  /** What clients were called whose sessions have ended: a queue still says who took its last item. */
+  private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
+      return size() > ENDED_NAMES;
+    }
+  });
+  private final Clock clock;
+  private final Supplier<String> ids;
+  private final Supplier<byte[]> secrets;
+  private volatile int maxSessions;
+  private volatile long longestLeaseMs;
+  private final Journal journal;
+  private volatile Future<?> restored = Future.succeededFuture();
+  private volatile SessionRegistry registry = new SessionRegistry(); // of the latest term of this host
+  private volatile SessionLeader cluster; // null if this host is alone
+
+  /**
+   * @param ids creates unguessable ids that begin with this node's id
+   * @param secrets creates secrets of at least 128 random bits
+   * @param journal stores sessions that outlive their connections
+   */
+  public SessionTable(Clock clock, Supplier<String> ids, Supplier<byte[]> secrets, int maxSessions,
+      long longestLeaseMs, Journal journal) {
+    this.journal = journal;
+    this.clock = clock;
+    this.ids = ids;
+    this.secrets = secrets;
+    this.maxSessions = maxSessions;
+    this.longestLeaseMs = longestLeaseMs;
+  }
+
+  public void setLimits(int most, long longestLease) {
+    maxSessions = most;
+    longestLeaseMs = longestLease;
+  }
+
+  /** From now on, the leader of the cluster keeps the sessions. */
+  public void openToCluster(SessionLeader leader) {
+    cluster = leader;
+  }
+
+  private boolean isKeptHere() {
+    return cluster == null || cluster.isHere();
+  }
+
+  /**
+   * Opens a session for a client with the shared key.
+   *
+   * @param leaseMs how long the session survives without an attachment, in milliseconds; 0 if it does not
+   */
+  public Session open(long leaseMs, Session.Attachment attachment) {
+    return open(leaseMs, "", ClientInfo.NONE, attachment);
+  }
+
+  /** As above. @param user only that user may resume the session; empty if the client used the shared key */
+  public Session open(long leaseMs, String user, ClientInfo client, Session.Attachment attachment) {
+    if (leaseMs < 0 || leaseMs > longestLeaseMs) {
+      throw new BadArguments("the lease of a session must be 0 to " + longestLeaseMs + " ms, not " + leaseMs);
+    }
+    SessionOpened opened = new SessionOpened(ids.get(), secrets.get(), leaseMs, user);
+    Promise<Void> kept = Promise.promise();
+    Session session = add(opened, client, attachment, kept.future());
+    (cluster == null || leaseMs == 0 && isKeptHere() ? keep(opened) : cluster.open(session)).onComplete(kept);
+    return session;
+  }
+
+  /** The same lease, or the longest that this host allows if that is shorter. */
+  public long allowedLeaseMs(long leaseMs) {
+    return Math.min(leaseMs, longestLeaseMs);
+  }
+
+  private Session add(SessionOpened opened, ClientInfo client, Session.Attachment attachment, Future<Void> kept) {
+    if (count.incrementAndGet() > maxSessions) {
+      count.decrementAndGet();
+      throw new TooLarge("this host has " + maxSessions + " sessions, its limit; close some or raise limits.sessions");
+    }
+    Session session = new Session(opened, client, attachment, kept, clock.nowMs());
+    sessions.put(session.id(), session);
+    return session;
+  }
+
+  /**
+   * A session without a lease ends with its connection, so it need not be kept. If the disk is full, the client need
+   * not wait either: it can read. Whatever it changes is kept after its session, and confirmed only then.
+   */
+  public Future<Void> keep(SessionOpened opened) {
+    if (opened.leaseMs() == 0) {
+      return Future.succeededFuture();
+    }
+    registry.opened(opened); // before the journal: later snapshots must contain it
+    Future<Void> kept = journal.append(opened, Runnable::run);
+    if (kept.isComplete()) {
+      return kept;
+    }
+    Promise<Void> keptOrStuck = Promise.promise();
+    kept.onSuccess(keptOrStuck::tryComplete).onFailure(keptOrStuck::tryFail);
+    waitUnlessStuck(keptOrStuck);
+    return keptOrStuck.future();
+  }
+
+  private void waitUnlessStuck(Promise<Void> kept) {
+    if (journal.isStuck()) {
+      kept.tryComplete();
+    } else if (!kept.future().isComplete()) {
+      clock.after(LOOK_AT_DISK_MS, () -> waitUnlessStuck(kept));
+    }
+  }
+
+  /**
+   * Attaches a new connection to a session and displaces the one before.
+   *
+   * @return fails with {@link Denied} if there is no such session or the secret is wrong; the message does not say
+   *     which
+   */
+  public Future<Session> resume(String id, byte[] secret, Session.Attachment attachment) {
+    return resume(id, "", own -> MessageDigest.isEqual(own, secret), ClientInfo.NONE, attachment);
+  }
+
+  /**
+   * As above, for a client that does not send the secret but shows that it has it.
+   *
+   * @param user who the client has proved to be; another's session is not resumed
+   * @param proves tells, in a time that does not depend on it, whether the client has the session's secret
+   */
+  public Future<Session> resume(String id, String user, Predicate<byte[]> proves, ClientInfo client,
+      Session.Attachment attachment) {
+    if (cluster != null && !cluster.servesHere()) {
+      return cluster.find(id).compose(opened -> mayResume(opened, user, proves) ? cluster.attach(id, client)
+          .map(number -> attachHere(opened, client, attachment, number)) : Future.failedFuture(cannotResume()));
+    }
+    Session session = sessions.get(id);
+    if (session == null || session.isAdopted() || !mayResume(session.opened(), user, proves)) {
+      return Future.failedFuture(cannotResume());
+    }
+    session.client(client);
+    attach(session, attachment, session.connections() + 1);
+    return session.hasEnded() ? Future.failedFuture(cannotResume()) : Future.succeededFuture(session);
+  }
+
+  private static boolean mayResume(SessionOpened opened, String user, Predicate<byte[]> proves) {
+    return opened != null && opened.user().equals(user) && proves.test(opened.secret());
+  }
+
+  private static Denied cannotResume() {
+    return new Denied("the session cannot be resumed: it has ended, or the secret is wrong; open a new one");
+  }
+
+  private static void attach(Session session, Session.Attachment attachment, int number) {
+    Session.Attachment before = session.attach(attachment, number);
+    if (before != null && !before.equals(attachment)) {
+      session.quietWhen(before.displaced());
+    }
+  }
+
+  /**
+   * Runs an operation about kept answers at every object that knows the session. Only the connection that has sent an
+   * answer knows its objects, so this is for the answers of earlier connections.
+   *
+   * @return whether any object has answered true
+   */
+  public Future<Boolean> settle(Session session, String operation, List<Value> calls) {
+    return isKeptHere() ? restored.compose(awake -> session.settle(operation, calls, member -> true))
+        : cluster.settle(session, operation, calls);
+  }
+
+  /** Objects from the journal enlist one after the other. @param all completes when the last one has */
+  public void restoring(Future<?> all) {
+    restored = all;
+  }
+
+  /** The connection broke, so the lease starts to run. Has no effect if a newer connection has resumed the session. */
+  public void detach(Session session, Session.Attachment attachment) {
+    if (isKeptHere() || session.leaseMs() == 0) {
+      detached(session, attachment, session.leaseMs());
+    } else if (session.release(attachment)) {
+      cluster.detached(session, attachment.isConnection());
+      leave(session);
+    }
+  }
+
+  private void detached(Session session, Session.Attachment attachment, long patienceMs) {
+    if (session.detach(attachment, patienceMs, clock, () -> ended(session))) {
+      ended(session);
+    }
+  }
+
+  /** The client uses the session at another node now, or will. Objects of this node still hear what becomes of it. */
+  public void leave(Session session) {
+    giveAway(session);
+    if (sessions.get(session.id()) == session) {
+      cluster.enlist(session.id());
+    }
+  }
+
+  private void giveAway(Session session) {
+    if (!session.givenAway() && sessions.remove(session.id(), session)) {
+      count.decrementAndGet();
+    }
+  }
+
+  /**
+   * Ends the session: releases what it holds and cancels its waiting calls.
+   *
+   * @return completes when the end is durable, so that not even a restart of this host brings the session back
+   */
+  public Future<Void> end(Session session) {
+    return session.end() ? ended(session) : Future.succeededFuture();
+  }
+
+  private Future<Void> ended(Session session) {
+    SessionRegistry ofTerm = registry; // first: the next term has another
+    if (!isKeptHere()) {
+      return forget(session, () -> session.isAdopted() ? Future.succeededFuture() : cluster.end(session));
+    }
+    ofTerm.ended(session.id());
+    return forget(session, () -> !isInJournal(session) ? Future.succeededFuture()
+        : cluster == null ? keepEnd(session.id()) : cluster.end(session));
+  }
+
+  /** At the leader: a node, perhaps this one, says that the session has ended. Completes when that is durable. */
+  public Future<Void> end(String id, long floor) {
+    registry.ended(id);
+    Session session = sessions.get(id);
+    if (session == null || !session.end()) {
+      return keepEnd(id);
+    }
+    session.advanceFloor(floor);
+    return forget(session, () -> isInJournal(session) ? keepEnd(id) : Future.succeededFuture());
+  }
+
+  private Future<Void> keepEnd(String id) {
+    return journal.append(new SessionEnded(id), Runnable::run);
+  }
+
+  /** Its locks are released only when its end is durable. Otherwise it could exist after a restart, and hold them. */
+  private Future<Void> forget(Session session, Supplier<Future<Void>> makeDurable) {
+    if (sessions.remove(session.id(), session)) {
+      count.decrementAndGet();
+      if (!session.client().name().isEmpty()) {
+        endedNames.put(session.id(), session.client().name());
+      }
+    }
+    return makeDurable.get().onComplete(done -> session.tellEnd());
+  }
+
+  /**
+   * Whether the journal must have the session's end. A session without a lease enters the journal with its first
+   * change. No restart of a single host brings it back, but the next leader of a cluster would wait for its node.
+   */
+  private boolean isInJournal(Session session) {
+    return session.leaseMs() > 0 || cluster != null && session.hasHadMembers();
+  }
+
+  // ---------------------------------------------------------------- this host leads
+
+  /** Takes over the sessions of the log. Their leases start to run, until their nodes say that they are in use. */
+  public void serve(SessionRegistry ofLog) {
+    registry = ofLog;
+    for (Session session : sessions.values()) { // an earlier leader may have ended them while it could not say so
+      if (ofLog.hasEnded(session.id())
+          || session.leaseMs() > 0 && session.kept().succeeded() && journal.durable() && !ofLog.has(session.id())) {
+        endedElsewhere(session);
+      }
+    }
+    for (SessionOpened opened : ofLog.all()) {
+      Session session = adopt(opened.session());
+      session.known(opened);
+      session.advanceFloor(ofLog.floor(session.id()));
+      ofLog.drops(session.id()).forEach(session.onceCalls()::restore);
+      detached(session, null, session.leaseMs());
+    }
+    if (cluster != null) {
+      ofLog.known().forEach(id -> adopt(id).advanceFloor(ofLog.floor(id)));
+      adopted().forEach(this::expect);
+    }
+  }
+
+  /** What the log says of sessions, while this host leads. */
+  public SessionRegistry registry() {
+    return registry;
+  }
+
+  /** Whether the session has ended lately. Other nodes may not know it yet. */
+  public boolean hasEnded(String id) {
+    return registry.hasEnded(id);
+  }
+
+  /** The node of the session will soon say that it lives. Otherwise it ends. */
+  public void expect(String id) {
+    detached(adopt(id), null, SessionLeader.LONGEST_SILENCE_MS); // this node may know it already, and not its lease
+  }
+
+  // ---------------------------------------------------------------- other nodes
+
+  /** Another node keeps the sessions now. Those of this node's clients and objects stay. */
+  public void disown() {
+    for (Session session : sessions.values()) {
+      if (!session.isAttachedHere()) {
+        giveAway(session);
+      }
+    }
+  }
+
+  /** The session that another node keeps, or will say more of. */
+  public Session adopt(String id) {
+    return sessions.computeIfAbsent(id, first -> {
+      count.incrementAndGet();
+      return Session.adopted(id, clock.nowMs());
+    });
+  }
+
+  /** A client of this node has resumed a session that another node keeps. */
+  private Session attachHere(SessionOpened opened, ClientInfo client, Session.Attachment attachment, int number) {
+    Session session = adopt(opened.session());
+    session.client(client);
+    session.known(opened);
+    attach(session, attachment, number);
+    return session;
+  }
+
+  /**
+   * A client of another node uses the session.
+   *
+   * @param isNew whether it has just been opened
+   * @param number counts the connections of the session; an earlier one does not displace a later one
+   * @return completes when the session is kept, and no other connection uses it; fails with {@link Denied} if it has
+   *     ended
+   */
+  public Future<Void> attach(SessionOpened opened, ClientInfo client, boolean isNew, int number,
+      Session.Attachment elsewhere) {
+    Session session = sessions.get(opened.session());
+    if (session == null && (hasEnded(opened.session()) || !isNew && opened.leaseMs() > 0)) {
+      return Future.failedFuture(cannotResume());
+    } else if (session == null) {
+      Promise<Void> kept = Promise.promise();
+      add(opened, client, elsewhere, kept.future());
+      keep(opened).onComplete(kept);
+      return kept.future();
+    }
+    session.known(opened);
+    if (number < session.connections() && session.attachment() != null) {
+      return elsewhere.displaced();
+    }
+    session.client(client);
+    attach(session, elsewhere, number);
+    return session.quiet();
+  }
+
+  /** The node of these clients is gone. */
+  public void detachAll(String node) {
+    for (Session session : sessions.values()) {
+      Session.Attachment there = session.attachment();
+      if (there != null && there.otherNode().equals(Optional.of(node))) {
+        detach(session, there);
+      }
+    }
+  }
+
+  /** The sessions that clients of this node use. */
+  public List<Session> attachedHere() {
+    return sessions.values().stream().filter(Session::isAttachedHere).toList();
+  }
+
+  /** The sessions that only objects of this node know. */
+  public List<String> adopted() {
+    return sessions.values().stream().filter(Session::isAdopted).map(Session::id).toList();
+  }
+
+  /** The node that keeps the session has ended it. */
+  public void endAdopted(String id, long floor) {
+    Session session = sessions.get(id);
+    if (session != null && (!isKeptHere() || session.isAdopted())) {
+      session.advanceFloor(floor);
+      endedElsewhere(session);
+    }
+  }
+
+  /** A client of this node that still uses the session is disconnected. It connects again, and gets another. */
+  private void endedElsewhere(Session session) {
+    Session.Attachment attachment = session.attachment();
+    if (session.end()) { // first: whoever hears of the end may look at the session
+      forget(session, Future::succeededFuture);
+    }
+    if (attachment != null) {
+      attachment.displaced();
+    }
+  }
+
+  /** Returns the session with this id if it lives. */
+  public Session find(String id) {
+    return sessions.get(id);
+  }
+
+  public int size() {
+    return sessions.size();
+  }
+
+  /**
+   * Tells objects which stored answers clients have received, and notices who made calls. Call this every {@link
+   * #SWEEP_EVERY_MS}.
+   */
+  public synchronized void sweep() {
+    long nowMs = clock.nowMs();
+    sessions.values().forEach(session -> {
+      session.sweep(SWEEP_MEMBERS);
+      session.noticeCalls(nowMs);
+    });
+  }
+
+  // ---------------------------------------------------------------- for people
+
+  /** All sessions; of adopted ones this node knows only the id. */
+  public Stream<Session> all() {
+    return sessions.values().stream();
+  }
+
+  @Override
+  public Client client(String id) {
+    Session session = id == null ? null : sessions.get(id);
+    if (id != null && isOfMessages(id)) {
+      return new Client("a message of an actor", Optional.empty());
+    }
+    return session == null ? new Client(id == null ? "" : endedNames.getOrDefault(id, ""), Optional.empty())
+        : session.isAdopted() ? Client.UNKNOWN
+        : new Client(session.client().name(), Optional.of(clock.nowMs() - session.lastCallMs()));
+  }
+
+  /**
+   * Ends the session of a client by hand. The client learns why.
+   *
+   * @return completes as {@link #end(Session)}
+   */
+  public Future<Void> end(Session session, Denied why) {
+    Session.Attachment attachment = session.attachment();
+    Future<Void> ended = end(session);
+    if (attachment != null) {
+      attachment.ended(why);
+    }
+    return ended;
+  }
+
+  /** The call enters a cluster here. Another node may still hold a copy that its client has sent there before. */
+  public void enters(Call call) {
+    if (cluster != null && call.caller().repeatable() && !isOfMessages(call.caller().session())) {
+      Session session = sessions.get(call.caller().session());
+      if (session == null || !session.hasOneWay()) {
+        call.mayBeCopy();
+      }
+    }
+  }
+
+  @Override
+  public void admit(Call call, Runnable next) {
+    SessionLeader others = cluster;
+    if (call instanceof BusCall && call.caller().session() != null) { // it has no connection that counts it
+      Session ofBus = sessions.get(call.caller().session());
+      if (ofBus != null) {
+        ofBus.called();
+      }
+    }
+    if (others == null || call.caller().session() == null || isOfMessages(call.caller().session())) {
+      next.run();
+      return;
+    }
+    Session known = sessions.get(call.caller().session());
+    if (known != null) {
+      known.advanceFloor(call.caller().firstOpen());
+      if (call instanceof NodeCall) { // else the entrance has counted it
+        known.called();
+      }
+      next.run();
+    } else {
+      others.admit(call, next);
+    }
+  }
+
+  @Override
+  public boolean enlist(String session, Member member) {
+    Session found = sessions.get(session);
+    return found == null ? isOfMessages(session) : found.enlist(member);
+  }
+
+  /** That session is in no table, because it has no lease and never ends. */
+  private static boolean isOfMessages(String session) {
+    return session.equals(Caller.OF_MESSAGES);
+  }
+
+  @Override
+  public boolean isOver(String session) {
+    return !sessions.containsKey(session) && !isOfMessages(session);
+  }
+
+  @Override
+  public boolean hasRead(String session, long callId) {
+    Session found = sessions.get(session);
+    return found != null && callId < found.floor();
+  }
+
+  @Override
+  public boolean isAway(String session) {
+    Session found = sessions.get(session);
+    return found != null && found.isAway();
+  }
+
+  @Override
+  public void dropped(String session, long callId) {
+    Session found = sessions.get(session);
+    if (found != null) {
+      registry.dropped(new CallNumber(session, callId), found.floor());
+    }
+  }
+
+  @Override
+  public void delist(String session, Member member) {
+    Session found = sessions.get(session);
+    if (found != null) {
+      found.delist(member);
+    }
+  }
+}
