@@ -1,5 +1,5 @@
 /**
- * Who owns which name, and how a call gets there: create, find, drop, sessions, routing. {@link io.holdfast.host.Host}
- * is the way in; entrances hand their calls to {@link io.holdfast.host.routing.Router}.
+ * The host of a JVM and its options. {@link io.holdfast.host.Host} is the way in, and puts together the parts that the
+ * sub-packages have.
  */
 package io.holdfast.host;

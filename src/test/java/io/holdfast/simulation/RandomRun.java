@@ -23,8 +23,11 @@ import java.util.stream.IntStream;
 public final class RandomRun {
   private static final int FAULTS = 3;
   private static final long[] LEASES_MS = {60_000, 60_000, 2_000, 0, 0, SimulatedClient.WITHOUT_SESSION};
-  /** After a long one, a late copy of the call before it finds nothing that says that it was answered. */
-  private static final List<Integer> THOUGHTS_MS = List.of(10, 10, 10, 500, 500, 3_000);
+  private static final List<Integer> THOUGHTS_MS = List.of(10, 500);
+  /** After this, a client gives up on its connection. */
+  private static final List<Integer> PATIENCES_MS = List.of(500, 3_000, 60_000);
+  /** After a call that took long, so that a late copy of it meets no later call that says that it was answered. */
+  private static final int REST_MS = 4_000;
   private static final int LONGEST_CALM_MS = 500;
   private static final int LONGEST_FAULT_MS = 2_500;
   /** Outlasts the time after which hosts take each other for dead. */
@@ -63,7 +66,7 @@ public final class RandomRun {
       SimulatedClient client = new SimulatedClient(cluster, "client" + clients.size(), leaseMs);
       clients.add(client);
       client.connectAnywhere();
-      next(client);
+      next(client, 0);
     }
     for (int i = 0; i < FAULTS; i++) {
       world.run(world.random.nextInt(LONGEST_CALM_MS));
@@ -79,16 +82,20 @@ public final class RandomRun {
 
   // ---------------------------------------------------------------- clients
 
-  private void next(SimulatedClient client) {
-    world.after(world.random.nextInt(world.any(THOUGHTS_MS)), () -> {
-      if (!isOver) {
-        Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client));
-        world.after(1_000 + world.random.nextInt(4_000), () -> { // it loses its patience, as real clients do
-          if (!answer.isComplete() && world.random.nextBoolean()) {
-            client.connectAnywhere();
-          }
-        });
+  private void next(SimulatedClient client, int pauseMs) {
+    world.after(pauseMs, () -> {
+      if (isOver) {
+        return;
       }
+      long beganMs = world.nowMs();
+      Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client,
+          world.nowMs() - beganMs > 1_000 && world.random.nextBoolean() ? REST_MS
+              : world.random.nextInt(world.any(THOUGHTS_MS))));
+      world.after(world.random.nextInt(world.any(PATIENCES_MS)), () -> {
+        if (!answer.isComplete()) {
+          client.connectAnywhere();
+        }
+      });
     });
   }
 

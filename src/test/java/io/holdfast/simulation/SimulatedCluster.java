@@ -36,7 +36,7 @@ final class SimulatedCluster {
     SimulatedCluster cluster = new SimulatedCluster(seed);
     List<String> transcript = cluster.world.transcript();
     try {
-      SimulationThread.run(cluster.world, () -> {
+      SimulationThread.run(cluster::logged, () -> {
         cluster.begin();
         script.accept(cluster);
       });
@@ -46,6 +46,11 @@ final class SimulatedCluster {
               SHOWN_LINES)), transcript.size())), e);
     }
     return transcript;
+  }
+
+  private void logged(String line, boolean isError) {
+    world.note("  log: " + line);
+    world.require(!isError, () -> "a host has logged an error: " + line);
   }
 
   private void begin() {

@@ -8,15 +8,16 @@ import ch.qos.logback.core.spi.FilterReply;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
  * The real thread of one run. It is a new one each time, because what Vert.x and Holdfast keep for a thread would
- * carry over from run to run. What hosts log on it goes into the transcript, and an error is a finding.
+ * carry over from run to run. What hosts log on it goes to the run alone.
  */
-final class SimulationThread extends FastThreadLocalThread {
+public final class SimulationThread extends FastThreadLocalThread {
   static {
     ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new TurboFilter() {
       @Override
@@ -25,24 +26,24 @@ final class SimulationThread extends FastThreadLocalThread {
           return FilterReply.NEUTRAL;
         } else if (format != null && level.isGreaterOrEqual(Level.INFO)) {
           String line = MessageFormatter.basicArrayFormat(format, parts) + (e == null ? "" : " " + e);
-          own.world.note("  log: " + line);
-          own.world.require(level != Level.ERROR, () -> "a host has logged an error: " + line);
+          own.log.accept(line, level == Level.ERROR);
         }
         return FilterReply.DENY;
       }
     });
   }
 
-  private final World world;
+  private final BiConsumer<String, Boolean> log;
 
-  private SimulationThread(World world, Runnable task) {
+  private SimulationThread(BiConsumer<String, Boolean> log, Runnable task) {
     super(task, "simulation");
-    this.world = world;
+    this.log = log;
   }
 
-  static void run(World world, Runnable task) {
+  /** @param log gets each line, and whether it is an error */
+  public static void run(BiConsumer<String, Boolean> log, Runnable task) {
     try {
-      CompletableFuture.runAsync(task, run -> new SimulationThread(world, run).start()).join();
+      CompletableFuture.runAsync(task, run -> new SimulationThread(log, run).start()).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof AssertionError finding ? finding : new AssertionError(e.getCause());
     }

@@ -1,0 +1,2 @@
+/** What a host shows of itself, and how it watches its memory. */
+package io.holdfast.host.monitor;

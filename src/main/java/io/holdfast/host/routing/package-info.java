@@ -1,0 +1,2 @@
+/** The way of each call from its entrance to its object, and the host's own operations. */
+package io.holdfast.host.routing;

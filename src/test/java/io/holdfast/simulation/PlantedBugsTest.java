@@ -1,0 +1,105 @@
+package io.holdfast.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.SourceCode;
+import io.holdfast.host.Host;
+import io.holdfast.kit.LongTest;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Whether the simulation would notice a bug. Each test compiles a class with one, and runs random seeds with that.
+ * Votes that are given too early lie below it: {@code RatisBehaviourTest} finds those.
+ */
+@LongTest
+class PlantedBugsTest {
+  private static final int MOST_SEEDS = 3_000;
+
+  /** A class, a piece of its source, what replaces that, and what the simulation says. */
+  enum Bug {
+    ANSWERS_BEFORE_A_QUORUM_HAS_IT("journal.write.LeaderTerm", "toVoters.accept(batch.entry());",
+        "toVoters.accept(batch.entry()); batch.kept();", "the log"),
+    TRUSTS_ITS_LEASE_FOR_EVER("journal.write.LeaderTerm", "nanos.getAsLong() - trustedUntilNs < 0", "true",
+        "a read gave"),
+    KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN("host.objects.Partition", "objects.disown(reason);", "", ""),
+    FORGETS_ANSWERS_WITH_THE_LEADER("object.ObjectSessions",
+        "session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));", "",
+        "ran"),
+    REPEATS_A_CALL_WITHOUT_A_NUMBER("host.cluster.Forwarder", "mayRunTwice || call.caller().repeatable()", "true",
+        "ran"),
+    SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
+        "call.fail(new Unavailable(why));\n        return;", "ran, though"),
+    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, true);", "", "had ended"),
+    FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.ObjectSessions", "!call.mayHaveCopies()", "true",
+        "ran, though");
+
+    private final String name;
+    private final String right;
+    private final String wrong;
+    private final String finding;
+
+    Bug(String name, String right, String wrong, String finding) {
+      this.name = "io.holdfast." + name;
+      this.right = right;
+      this.wrong = wrong;
+      this.finding = finding;
+    }
+
+    void plant(Path classes) throws Exception {
+      String source = Files.readString(Path.of("src", "main", "java").resolve(name.replace('.', '/') + ".java"));
+      assertThat(source).as("the source of %s; if it has changed, plant the bug in another way", name)
+          .containsOnlyOnce(right);
+      SourceCode.compile(classes, name, source.replace(right, wrong));
+    }
+  }
+
+  /** Loads Holdfast and its tests once more, and prefers the classes in that directory. */
+  private static final class WithBug extends URLClassLoader {
+    WithBug(Path classes) throws IOException {
+      super(new URL[] {classes.toUri().toURL(), placeOf(Host.class), placeOf(RandomRun.class)},
+          PlantedBugsTest.class.getClassLoader());
+    }
+
+    private static URL placeOf(Class<?> type) {
+      return type.getProtectionDomain().getCodeSource().getLocation();
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      if (!name.startsWith("io.holdfast.") || name.startsWith(SimulationThread.class.getName())) {
+        return super.loadClass(name, resolve);
+      }
+      Class<?> loaded = findLoadedClass(name);
+      return loaded != null ? loaded : findClass(name);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPlantedBugIsFound(Bug bug, @TempDir Path classes) throws Exception {
+    bug.plant(classes);
+    try (WithBug loader = new WithBug(classes)) {
+      Method run = loader.loadClass(RandomRun.class.getName()).getMethod("of", long.class);
+      for (long seed = 1; seed <= MOST_SEEDS; seed++) {
+        try {
+          run.invoke(null, seed);
+        } catch (InvocationTargetException found) {
+          String finding = found.getCause().getMessage().lines().findFirst().orElseThrow();
+          System.out.println(bug + ": " + finding);
+          assertThat(finding).startsWith("seed ").contains(bug.finding).doesNotContain("Error", "Exception");
+          return;
+        }
+      }
+    }
+    throw new AssertionError(bug + " was not found with " + MOST_SEEDS + " seeds");
+  }
+}
