@@ -232,22 +232,10 @@ public final class OperationModel {
     try {
       return result.toJava(value);
     } catch (RuntimeException | StackOverflowError e) { // a user's constructor may refuse it too
-      NullIfUnfit lenient = method == null ? null : method.getAnnotation(NullIfUnfit.class);
-      if (lenient != null && value instanceof ListValue list) {
-        return list.items().stream().map(record -> convertOne((DictValue) record, lenient.value())).toList();
-      }
-      throw new IllegalArgumentException("the caller's class takes " + result.expects() + ", " + e.getMessage());
-    }
-  }
-
-  /** See {@link NullIfUnfit}. */
-  private Object convertOne(DictValue record, String component) {
-    try {
-      return ((List<?>) result.toJava(Value.list(record))).get(0);
-    } catch (RuntimeException | StackOverflowError unfit) {
-      Map<Value, Value> others = new LinkedHashMap<>(record.entries());
-      others.remove(Value.of(component));
-      return ((List<?>) result.toJava(Value.list(new DictValue(others)))).get(0);
+      Optional<List<?>> some = method != null && value instanceof ListValue list
+          ? UnfitRecords.convert(method, result, list) : Optional.empty();
+      return some.orElseThrow(() -> new IllegalArgumentException("the caller's class takes " + result.expects() + ", "
+          + e.getMessage()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.model.Default;
+import io.holdfast.model.LeftOutIfUnfit;
 import io.holdfast.model.NullIfUnfit;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * a wait should use {@code objects.blocking().queue(name, type)}.
  *
  * <p>In the results of {@link #deadLetters} and {@link #delayedJobs}, an item that does not fit the class is null.
+ * {@link #leaseMany} leaves it out, and it comes back when its lease ends; the call fails only if no item fits.
  *
  * @param <V> the class of the items
  */
@@ -134,6 +136,7 @@ public interface SharedQueue<V> {
 
   @Operation("Takes the next items for lease_ms, up to most; each is a delivery of its own. Waits while there is none, "
       + "but not for more than there are. Returns at most 10,000, and fewer if they are large. Otherwise as lease.")
+  @LeftOutIfUnfit
   Future<List<Delivery<V>>> leaseMany(@Default("100") int most, @Default("30000") long leaseMs, Wait wait);
 
   @Operation(value = "Removes a leased item for good. Fails with NotOwner if another session leased the item, or if it "

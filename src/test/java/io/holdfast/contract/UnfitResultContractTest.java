@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Wait;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.types.DeadLetter.Reason;
+import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedList;
 import io.holdfast.types.SharedQueue;
@@ -111,13 +112,32 @@ class UnfitResultContractTest extends ContractHost {
     SharedQueue<Job> jobs = objects.queue(name, Job.class);
     Job good = new Job("good", 1);
     await(jobs.put(good));
-    assertHadNoEffect(failureOf(jobs.leaseMany(2, 60_000, Wait.none())));
     assertHadNoEffect(failureOf(jobs.lease()));
     assertThat(await(jobs.setAside())).isTrue();
     await(jobs.fail(await(jobs.lease()).id(), "boom"));
     assertThat(await(jobs.deadLetters(1, 10))).containsExactly(new DeadLetter<>(1, null, 1, Reason.RELEASED),
         new DeadLetter<>(2, good, 1, Reason.RELEASED, Optional.of("boom")));
     assertThat(await(jobs.job(2)).orElseThrow().item()).isEqualTo(good);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void leaseManyLeavesOutTheUnfitItemWhichStaysLeased(Entrance entrance) {
+    SharedObjects objects = connect(entrance);
+    String name = "unfit-many-" + entrance;
+    SharedQueue<Job> jobs = objects.queue(name, Job.class);
+    Job good = new Job("good", 1);
+    await(jobs.put(good));
+    await(objects.queue(name, String.class).put("a"));
+    await(jobs.put(good));
+    assertThat(await(jobs.leaseMany(3, 60_000, Wait.none())))
+        .containsExactly(new Delivery<>(1, good, 1, 60_000), new Delivery<>(3, good, 1, 60_000));
+    assertThat(await(jobs.acknowledgeMany(List.of(1L, 3L)))).isEmpty();
+    assertThat(await(jobs.leased())).isEqualTo(1);
+    await(jobs.release(2));
+    assertHadNoEffect(failureOf(jobs.leaseMany(3, 60_000, Wait.none())));
+    assertThat(await(jobs.setAside())).isTrue();
+    assertThat(await(objects.queue(name, String.class).takeDeadLetter()).item()).isEqualTo("a");
   }
 
   /** A batch that came over a wire may have done more than remove something, and is not put back. */
