@@ -1,13 +1,15 @@
 """multiprocessing's own Pool, whose tasks are run by all workers of a host."""
+import functools
 import importlib
 import os
 import queue
 import threading
 from multiprocessing import pool
-from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple, TypeVar, cast
 
 from .locks import WORKERS
 from .protocol import Call, prefix_of
+from .times import in_seconds
 from .values import encoded
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
@@ -25,6 +27,30 @@ class _Place:
         pass
 
 
+def _taking_times(plain: Any, *methods: str) -> type:
+    """A subclass whose methods take a timeout as all others of this package do."""
+    def converting(method: Callable[..., Any]) -> Callable[..., Any]:
+        return lambda self, timeout=None: method(self, in_seconds(timeout))
+    return type(plain.__name__, (plain,), {name: converting(getattr(plain, name)) for name in methods})
+
+
+_RESULTS = {plain: _taking_times(plain, method) for plain, method in (  # get() calls wait()
+    (pool.ApplyResult, "wait"), (pool.MapResult, "wait"),
+    (pool.IMapIterator, "next"), (pool.IMapUnorderedIterator, "next"))}
+_Method = TypeVar("_Method", bound=Callable[..., Any])
+
+
+def _with_times(method: _Method) -> _Method:
+    """The library has no way to name other classes for its results, so they get theirs afterwards."""
+    @functools.wraps(method)
+    def call(*args: Any, **named: Any) -> Any:
+        result = method(*args, **named)
+        if type(result) in _RESULTS:  # imap with chunks returns a generator
+            result.__class__ = _RESULTS[type(result)]
+        return result
+    return cast(_Method, call)
+
+
 class Pool(pool.ThreadPool):
     """All methods, callbacks and results are those of `multiprocessing.pool.Pool`.
 
@@ -32,6 +58,12 @@ class Pool(pool.ThreadPool):
 
     runs_in_workers = True
     _state = None  # until it has begun: wrong options are refused earlier
+
+    apply_async = _with_times(pool.Pool.apply_async)
+    map_async = _with_times(pool.Pool.map_async)
+    starmap_async = _with_times(pool.Pool.starmap_async)
+    imap = _with_times(pool.Pool.imap)
+    imap_unordered = _with_times(pool.Pool.imap_unordered)
 
     def __init__(self, line: Any, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
                  initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> None:

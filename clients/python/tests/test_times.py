@@ -1,5 +1,6 @@
 """Programs give times as seconds, timedelta or datetime, and get seconds back."""
 import asyncio
+import multiprocessing
 import queue
 import time
 import unittest
@@ -70,6 +71,15 @@ class TimesTest(unittest.TestCase):
         limiter = self.m.Limiter(1, per=HOUR)
         self.assertEqual(limiter.describe()["per_ms"], 3_600_000)
         self.assertEqual(limiter.change_options(per=2 * HOUR)["per_ms"], 7_200_000)
+
+    def test_the_results_of_a_pool_take_a_timedelta(self) -> None:
+        pool: Any = self.m.Pool(1)
+        self.addCleanup(pool.terminate)
+        for wait in (pool.apply_async(time.sleep, (60,)).get, pool.map_async(time.sleep, [60]).get,
+                     pool.starmap_async(time.sleep, [(60,)]).get, pool.imap(time.sleep, [60]).next,
+                     pool.imap_unordered(time.sleep, [60]).next):
+            self.assertRaises(multiprocessing.TimeoutError, wait, timeout=MOMENT)
+        self.assertEqual(pool.map_async(abs, []).get(HOUR), [])
 
     def test_a_job_is_planned_for_a_datetime_a_date_or_from_now(self) -> None:
         plans = self.m.Schedule()
