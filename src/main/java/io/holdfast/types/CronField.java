@@ -57,6 +57,10 @@ record CronField(String title, int least, int most, int cycle, List<String> name
     }
     int last = parts.group(2) != null ? number(parts.group(2))
         : parts.group(1) == null || parts.group(3) != null ? most : first;
+    if (this == WEEKDAY && parts.group(2) != null) { // stored jobs have SUN as 7 wherever the range then ascends
+      last = parts.group(2).startsWith("SUN") ? most : last;
+      first = parts.group(1).startsWith("SUN") && last == most ? most : first;
+    }
     if (last < first && cycle == 0) {
       throw new IllegalArgumentException("the range " + range + " ends before it begins");
     }

@@ -31,6 +31,16 @@ class ScheduleTimesTest {
   }
 
   @Test
+  void rangesFromSundayToSundayMeanWhatTheyMeantInVersion02() {
+    String friday = "2026-01-02T12:00+01:00";
+    assertThat(next("0 7 * * 0-SUN", friday, 2)).containsExactly("2026-01-03T07:00+01:00", "2026-01-04T07:00+01:00");
+    for (String sunday : List.of("SUN-7", "SUN-SUN")) {
+      assertThat(next("0 7 * * " + sunday, friday, 2))
+          .containsExactly("2026-01-04T07:00+01:00", "2026-01-11T07:00+01:00");
+    }
+  }
+
+  @Test
   void aTimeThatComesTwiceCountsOnce() {
     assertThat(next("30 2 * * *", "2026-10-24T00:00+02:00", 3)).containsExactly("2026-10-24T02:30+02:00",
         "2026-10-25T02:30+02:00", "2026-10-26T02:30+01:00");
