@@ -104,7 +104,7 @@ final class QueueJobs {
     }
     Held waiting = state.findWaiting(arrival);
     return waiting != null ? Optional.of(shown(waiting, State.WAITING, Optional.empty()))
-        : state.leases.values().stream().filter(lease -> lease.arrival() == arrival).findFirst().map(this::leased);
+        : Optional.ofNullable(state.findLeased(arrival)).map(this::leased);
   }
 
   private QueuedJob<Value> delayed(HeldBack job) {

@@ -75,7 +75,7 @@ final class QueueLeases {
             + error.substring(error.offsetByCodePoints(error.length(), -half))));
   }
 
-  private void bury(long id, DeadLetter.Reason reason) {
+  void bury(long id, DeadLetter.Reason reason) {
     Lent lease = state.leases.get(id);
     queue.deadLetters.bury(lease.arrival(), lease.session(), new QueueFact.Died(id, reason));
   }

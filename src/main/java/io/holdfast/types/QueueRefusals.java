@@ -67,7 +67,8 @@ final class QueueRefusals {
     if (delivery.isPresent()) {
       Lent lease = queue.leases.ownedBy(session, delivery.get());
       if (lease != null) {
-        queue.leases.fail(lease.id(), error, false, 0);
+        noteError(lease.arrival(), error);
+        queue.leases.bury(lease.id(), DeadLetter.Reason.RELEASED);
       }
       return Future.succeededFuture(lease != null);
     }
@@ -81,13 +82,26 @@ final class QueueRefusals {
     if (item == null) {
       return false;
     }
-    error.ifPresent(text -> queue.leases.noteError(item.arrival(), text));
-    if (item.arrival() == (state.items.size() == 0 ? QueueState.NOBODY : state.items.head().arrival())) {
+    boolean isNext = state.items.size() > 0 && item.arrival() == state.items.head().arrival();
+    QueueFact aside = new QueueFact.SetAside(item.arrival());
+    if (!isNext && !queue.canMake(aside)) { // protocol 2 can set it aside once the items before it are taken
+      singly.put(session, refused.get(session).size());
+      return false;
+    }
+    error.ifPresent(text -> noteError(item.arrival(), text));
+    if (isNext) {
       long id = queue.takes.deliver(session, SharedQueue.LONGEST_LEASE_MS).id(); // protocol 2 has these facts
       queue.deadLetters.bury(item.arrival(), session, new QueueFact.Died(id, DeadLetter.Reason.RELEASED));
     } else {
-      queue.deadLetters.bury(item.arrival(), session, new QueueFact.SetAside(item.arrival()));
+      queue.deadLetters.bury(item.arrival(), session, aside);
     }
     return true;
+  }
+
+  /** While the log has protocol 2, the item is set aside without its error. */
+  private void noteError(long arrival, String error) {
+    if (queue.canMake(new QueueFact.Erred(arrival, error))) {
+      queue.leases.noteError(arrival, error);
+    }
   }
 }

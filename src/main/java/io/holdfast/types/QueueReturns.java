@@ -78,7 +78,11 @@ final class QueueReturns {
 
   private boolean takeBack(QueueFact removal, long arrival, Value item, Optional<Named> name) {
     queue.refusals.refused(queue.session(), arrival);
-    if (state.dropsReturned() || !queue.puts.hasPlace(item) || !name.map(state.keys::isFreeFor).orElse(true)) {
+    if (state.dropsReturned()) {
+      return false;
+    } else if (!queue.puts.hasPlace(item) || !name.map(state.keys::isFreeFor).orElse(true)) {
+      queue.dropped(1, "items", "A client took an item and could not receive it. It could not go back, because another "
+          + "has its key now, or cannot be ordered with it. Use lease for items that must not be lost.");
       return false;
     }
     queue.make(removal);

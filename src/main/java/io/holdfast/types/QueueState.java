@@ -45,7 +45,9 @@ import io.holdfast.types.QueueFact.TaskDone;
 import io.holdfast.types.QueueFact.Untried;
 import io.holdfast.value.Value;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,6 +75,7 @@ final class QueueState {
 
   private final UndoLog undos;
   private final NavigableMap<Long, Erred> errors = new TreeMap<>(); // the last of each item, by arrival
+  private Map<Long, Lent> leasesByArrival; // null until somebody looks for a job, and again when none is leased
   private Counted counted = new Counted(0, 0, 0, 0, 0); // finished is never more than arrivals
   private ShutDown shutDown; // null while the queue takes items
   private boolean isPaused;
@@ -109,6 +112,15 @@ final class QueueState {
   Held findWaiting(long arrival) {
     Held item = blocked.get(arrival);
     return item != null || arrival == NOBODY ? item : items.find(arrival);
+  }
+
+  /** Null unless this item is leased. */
+  Lent findLeased(long arrival) {
+    if (leasesByArrival == null && !leases.isEmpty()) {
+      leasesByArrival = new HashMap<>();
+      leases.values().forEach(lease -> leasesByArrival.put(lease.arrival(), lease));
+    }
+    return leasesByArrival == null ? null : leasesByArrival.get(arrival);
   }
 
   /** Whether this item waits or is delayed. */
@@ -400,7 +412,7 @@ final class QueueState {
   }
 
   private void lend(Lent lease) {
-    undos.put(leases, lease.id(), lease);
+    setLease(lease.id(), lease);
     leaseEnds.set(lease.id(), lease.leaseMs());
     items.lent(lease.held());
   }
@@ -408,7 +420,19 @@ final class QueueState {
   /** The item of a lease that has ended. */
   private Held returned(long id) {
     leaseEnds.remove(id);
-    return undos.remove(leases, id).held();
+    return setLease(id, null).held();
+  }
+
+  /** Returns the lease that had this id. @param lease null for none */
+  private Lent setLease(long id, Lent lease) {
+    Lent before = lease == null ? leases.remove(id) : leases.put(id, lease);
+    undos.add(() -> setLease(id, before));
+    if (leases.isEmpty()) {
+      leasesByArrival = null;
+    } else if (leasesByArrival != null) {
+      leasesByArrival.compute((lease == null ? before : lease).arrival(), (arrival, earlier) -> lease);
+    }
+    return before;
   }
 
   private void delay(Held item, long delayMs) {

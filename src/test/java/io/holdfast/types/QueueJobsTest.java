@@ -96,7 +96,7 @@ class QueueJobsTest {
     kit.request("get").as("lost", "h").numbered(1, 0).confirming().send().result();
     call("put_unique", "b", "k");
     kit.endSession("lost");
-    assertThat(kit.losses()).extracting(Loss::what).containsExactly("unreceived results");
+    assertThat(kit.losses()).extracting(Loss::what).containsExactly("items");
   }
 
   @Test
@@ -201,6 +201,38 @@ class QueueJobsTest {
     call("change_options", Map.of("maxsize", 1, "kind", "fifo"));
     assertThat(waiting.failure()).isInstanceOf(TooLarge.class);
     assertWaiting(2, 1);
+  }
+
+  /** Python's {@code set_aside()} makes these calls. */
+  @Test
+  void whileTheLogHasProtocol2AnItemIsSetAsideWithoutItsError() {
+    kit.faults().protocol(2);
+    call("put_many", List.of("bad", "good", "worse", "fine"));
+    call("lease");
+    assertThat(call("set_aside_one", "no such class", 1).truth()).isTrue();
+    putBack("get_many");
+    assertThat(call("set_aside_one", "no such class", null, 1).truth()).isFalse();
+    assertThat(call("get_many")).isEqualTo(Value.from(List.of("good")));
+    putBack("get_many");
+    assertThat(call("set_aside_one", "no such class", null, 0).truth()).isTrue();
+    assertWaiting("fine");
+    assertThat(call("dead_letter_count")).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void leasedJobIsFoundUntilItsLeaseEnds() {
+    call("put_many", List.of("a", "b", "c"));
+    call("lease");
+    assertThat(of(1, "state")).isEqualTo(Value.of("leased"));
+    call("lease_many");
+    call("extend", 2);
+    call("acknowledge", 1);
+    assertThat(call("job", 1)).isEqualTo(Value.none());
+    assertThat(send("batch", List.of(Map.of("op", "acknowledge", "args", List.of(2)),
+        Map.of("op", "acknowledge", "args", List.of(99)))).failure()).hasMessageContaining("99");
+    assertThat(of(2, "state")).isEqualTo(Value.of("leased"));
+    call("release_untried", List.of(3));
+    assertThat(of(3, "state")).isEqualTo(Value.of("waiting"));
   }
 
   @Test
