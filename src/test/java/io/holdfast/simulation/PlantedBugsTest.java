@@ -38,7 +38,7 @@ class PlantedBugsTest {
         "ran"),
     SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
         "call.fail(new Unavailable(why));\n        return;", "ran, though"),
-    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, true);", "", "had ended"),
+    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, true);", "", "ran"),
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.ObjectSessions", "!call.mayHaveCopies()", "true",
         "ran, though");
 

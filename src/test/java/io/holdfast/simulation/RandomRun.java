@@ -18,20 +18,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Clients make random calls while random faults happen. Then everything is healed, and everything must be right. */
 public final class RandomRun {
   private static final int FAULTS = 3;
   private static final long[] LEASES_MS = {60_000, 60_000, 2_000, 0, 0, SimulatedClient.WITHOUT_SESSION};
   private static final List<Integer> THOUGHTS_MS = List.of(10, 500);
-  /** After this, a client gives up on its connection. */
-  private static final List<Integer> PATIENCES_MS = List.of(500, 3_000, 60_000);
   /** After a call that took long, so that a late copy of it meets no later call that says that it was answered. */
   private static final int REST_MS = 4_000;
+  private static final int READ_EVERY_MS = 200;
   private static final int LONGEST_CALM_MS = 500;
-  private static final int LONGEST_FAULT_MS = 2_500;
-  /** Outlasts the time after which hosts take each other for dead. */
-  private static final int LONG_FAULT_MS = 13_000;
+  /** The last outlasts the time after which hosts take each other for dead. */
+  private static final List<Integer> LONGEST_FAULTS_MS = List.of(500, 2_500, 2_500, 2_500, 2_500, 15_000);
   private static final int HEALING_MS = 20_000;
 
   private enum Fault {
@@ -43,6 +42,9 @@ public final class RandomRun {
   private final Promises promises;
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<SimulatedHost> stopping = new ArrayList<>();
+  private final List<Fault> faults;
+  private final int longestFaultMs;
+  private final int patienceMs; // after at most this, a client gives up on its connection
   private boolean isOver;
   private int calls;
 
@@ -50,6 +52,10 @@ public final class RandomRun {
     this.cluster = cluster;
     world = cluster.world;
     promises = cluster.promises;
+    // Each run has a character of its own. A mix of everything would seldom repeat what one race needs.
+    faults = Stream.generate(() -> world.any(List.of(Fault.values()))).limit(2 + world.random.nextInt(3)).toList();
+    longestFaultMs = world.any(LONGEST_FAULTS_MS);
+    patienceMs = world.any(List.of(500, 60_000));
   }
 
   /**
@@ -68,11 +74,15 @@ public final class RandomRun {
       client.connectAnywhere();
       next(client, 0);
     }
+    SimulatedClient reader = new SimulatedClient(cluster, "reader", SimulatedClient.WITHOUT_SESSION);
+    clients.add(reader);
+    reader.connect(cluster.leader());
+    readAgainAndAgain(reader);
     for (int i = 0; i < FAULTS; i++) {
       world.run(world.random.nextInt(LONGEST_CALM_MS));
       do {
-        strike(world.any(List.of(Fault.values())));
-        world.run(world.random.nextInt(world.random.nextInt(12) == 0 ? LONG_FAULT_MS : LONGEST_FAULT_MS));
+        strike(world.any(faults));
+        world.run(world.random.nextInt(longestFaultMs));
       } while (world.random.nextInt(4) == 0);
       heal();
     }
@@ -91,8 +101,8 @@ public final class RandomRun {
       Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client,
           world.nowMs() - beganMs > 1_000 && world.random.nextBoolean() ? REST_MS
               : world.random.nextInt(world.any(THOUGHTS_MS))));
-      world.after(world.random.nextInt(world.any(PATIENCES_MS)), () -> {
-        if (!answer.isComplete()) {
+      world.after(world.random.nextInt(patienceMs), () -> {
+        if (!answer.isComplete() && client.hasLease()) {
           client.connectAnywhere();
         }
       });
@@ -105,7 +115,6 @@ public final class RandomRun {
     }
     Value name = Value.of(id);
     String courier = "courier/" + world.random.nextInt(3);
-    int size = promises.ledger().size();
     return switch (world.random.nextInt(10)) {
       case 0, 1 -> change(id, client.call(Ledger.NAME, "add", name), promises::acknowledged);
       case 2, 3, 4 -> change(id, client.call(Ledger.NAME, "add_if_even", name,
@@ -114,9 +123,23 @@ public final class RandomRun {
       case 6 -> change(id, client.call(courier, "bring_if_even", name), promises::sent);
       case 7 -> client.call("", "create", Value.of("counter"), Value.of("counter-" + calls % 5))
           .onFailure(e -> requireExpected(id, e));
-      default -> client.call(Ledger.NAME, "size").onSuccess(read -> promises.read(size, ((IntValue) read).value()))
-          .onFailure(e -> requireExpected(id, e));
+      default -> read(client);
     };
+  }
+
+  /** The other clients of a leader that is cut off soon wait for a change, and would never see it answer wrongly. */
+  private void readAgainAndAgain(SimulatedClient reader) {
+    world.after(READ_EVERY_MS, () -> {
+      if (!isOver) {
+        read(reader).onComplete(done -> readAgainAndAgain(reader));
+      }
+    });
+  }
+
+  private Future<?> read(SimulatedClient client) {
+    int size = promises.ledger().size();
+    return client.call(Ledger.NAME, "size").onSuccess(read -> promises.read(size, ((IntValue) read).value()))
+        .onFailure(e -> requireExpected("a read", e));
   }
 
   private Future<?> change(String id, Future<Value> answer, Consumer<String> ran) {

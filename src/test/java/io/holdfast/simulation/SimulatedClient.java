@@ -60,6 +60,10 @@ final class SimulatedClient {
     return connection == null ? null : connection.at;
   }
 
+  boolean hasLease() {
+    return leaseMs > 0;
+  }
+
   boolean isConnected() {
     return connection.isOpen;
   }
