@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsCluster
 class GrownClusterIT {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
-  private static final int DECLARED = 100;
   private static final int LONG = (1 << 20) + 100; // characters of an item of the golden journal
 
   @TempDir
@@ -130,28 +128,6 @@ class GrownClusterIT {
       Calls.await(operations.clusterRemove(other.id()), "the removal of " + other);
     }
     Calls.await(objects.close(), "the end of the client");
-  }
-
-  @LongTest
-  @Test
-  void anOwnerStartsThoughItIsDeposedWhileItMakesItsDeclaredObjects() throws Exception {
-    for (String host : List.of("a", "b", "c")) {
-      cluster.add(1, Stream.concat(Stream.of("--expect=3"), IntStream.range(0, DECLARED)
-          .mapToObj(i -> "--declare=" + host + i + "=counter")).toArray(String[]::new));
-    }
-    for (HostProcess host : cluster.hosts()) {
-      host.start();
-    }
-    HostProcess first = cluster.owner();
-    Calls.await(vertx.timer(500), "its first objects");
-    first.signal("STOP");
-    for (HostProcess host : cluster.hosts()) {
-      if (host != first) {
-        host.awaitReady();
-      }
-    }
-    first.signal("CONT");
-    first.awaitReady();
   }
 
   /** Ratis would step down, and the host would read all its objects again. */

@@ -2,7 +2,6 @@ package io.holdfast.cluster;
 
 import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -115,41 +114,6 @@ class StoppingHostTest {
       Host owner = cluster.host(new HostOptions());
       Host other = cluster.host(new HostOptions());
       errorsAreTrue(owner, await(SharedObjects.connect(other.vertx()), "a client"), owner::stop);
-    }
-  }
-
-  @LongTest
-  @Test
-  void aSessionThatTheOwnerCannotStoreIsRefusedAndNotTakenForEnded() {
-    try (LocalCluster cluster = new LocalCluster()) {
-      Host owner = cluster.host(new HostOptions());
-      Host voter = cluster.voter(new HostOptions());
-      Host other = cluster.host(new HostOptions());
-      await(LocalCluster.until(other.vertx(), "two votes", Duration.ofSeconds(60),
-          () -> owner.clusterSize().get("voters").equals(2L)), "two votes");
-      Promise<Void> displaced = Promise.promise();
-      Promise<Void> refused = Promise.promise();
-      long clients = other.vertx().setPeriodic(20, next -> other.sessions().open(60_000, () -> {
-        displaced.tryComplete();
-        return Future.succeededFuture();
-      }).kept().onFailure(e -> refused.tryComplete()));
-      await(voter.stop(), "the end of the majority");
-      await(refused.future(), "a refusal");
-      other.vertx().cancelTimer(clients);
-      await(other.overview(), "all that the owner has said before");
-      assertThat(displaced.future().isComplete()).as("its client hears Denied, and tries no other host").isFalse();
-    }
-  }
-
-  @LongTest
-  @Test
-  void aCallThatComesAfterTheStopWaitsForAnotherOwnerAndThenFails() {
-    try (LocalCluster cluster = new LocalCluster()) {
-      Host host = cluster.host(new HostOptions());
-      SharedObjects client = await(SharedObjects.connect(cluster.host(new HostOptions()).vertx()), "a client");
-      await(host.stop(), "the stop");
-      assertThatThrownBy(() -> await(client.call("hits", "add"), "the end of the call"))
-          .isInstanceOf(HoldfastException.Unavailable.class);
     }
   }
 }

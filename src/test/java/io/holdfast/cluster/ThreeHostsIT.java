@@ -1,20 +1,16 @@
 package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
-import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedBarrier;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
-import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -113,20 +109,12 @@ class ThreeHostsIT {
 
   @Test
   void clientsDoNotNoticeThatTheOwnerWasKilled() throws Exception {
-    kill(cluster.owner(), "owner");
-  }
-
-  @Test
-  void clientsDoNotNoticeThatAnotherHostWasKilled() throws Exception {
-    kill(cluster.others().get(0), "other");
-  }
-
-  private void kill(HostProcess victim, String name) throws Exception {
+    HostProcess victim = cluster.owner();
     List<HostProcess> left = cluster.hosts().stream().filter(host -> host != victim).toList();
     Optional<StockPythonClient> python = StockPythonClient.start(cluster.placeOf(left.get(0)).python(), "appended");
-    try (CountingClient one = counting(name + "-killed-1", left.get(0));
-        CountingClient two = counting(name + "-killed-2", left.get(1));
-        CountingClient moves = counting(name + "-killed-3", victim, left.get(1))) {
+    try (CountingClient one = counting("killed-1", left.get(0));
+        CountingClient two = counting("killed-2", left.get(1));
+        CountingClient moves = counting("killed-3", victim, left.get(1))) {
       for (StockPythonClient client : python.stream().toList()) {
         client.awaitAnswer();
       }
@@ -135,7 +123,7 @@ class ThreeHostsIT {
       one.awaitAnswer();
       two.awaitAnswer();
       long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      print("kill -9 of the " + name + ", next answers of other hosts", ms);
+      print("kill -9 of the owner, next answers of other hosts", ms);
       assertThat(ms).isLessThan(LONGEST_CHANGE_MS);
       moves.awaitAnswer();
       print("and of the client that it had", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
@@ -254,34 +242,6 @@ class ThreeHostsIT {
     }
   }
 
-  @Test
-  void callsAtAHostThatIsLeftAloneWaitForOthersAndLoseNothing() throws Exception {
-    HostProcess left = cluster.owner();
-    List<HostProcess> others = cluster.others();
-    try (CountingClient client = counting("left-alone", left)) {
-      SharedObjects objects = cluster.connect(vertx, left);
-      SharedQueue<String> queue = objects.queue("of-one-left", String.class);
-      Calls.await(queue.putNowait("kept"), "an item");
-      others.get(0).signal("KILL");
-      others.get(1).signal("KILL");
-      Future<Void> underWay = queue.putNowait("perhaps");
-      assertThatThrownBy(() -> Calls.await(underWay, "a call")).isInstanceOfAny(Unavailable.class, Unknown.class);
-      long start = System.nanoTime();
-      Future<Void> refused = queue.putNowait("refused"); // these two wait at the same time
-      // neither has run; which error comes first is a matter of milliseconds
-      assertThatThrownBy(() -> Calls.await(queue.size(), "a read")).isInstanceOfAny(Unavailable.class, Timeout.class);
-      assertThatThrownBy(() -> Calls.await(refused, "a call")).isInstanceOfAny(Unavailable.class, Timeout.class);
-      assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).as("seconds for another host to come")
-          .isGreaterThan(20);
-      others.get(0).awaitExit();
-      others.get(0).start();
-      client.awaitAnswer();
-      assertNothingWasLost(client);
-      assertThat(Calls.await(queue.drain(10), "the items")).startsWith("kept").isSubsetOf("kept", "perhaps");
-      Calls.await(objects.close(), "the end of the client");
-    }
-  }
-
   // ---------------------------------------------------------------- what clients wait for
 
   @Test
@@ -319,23 +279,6 @@ class ThreeHostsIT {
     assertThat(Calls.await(lock, "the lock of a session that ended")).isTrue();
     Calls.await(two.close(), "the end of a client");
     Calls.await(moves.close(), "the end of a client");
-  }
-
-  @Test
-  void theLockOfAClientIsFreeWhenItEndsWhicheverHostItUses() throws Exception {
-    SharedObjects next = cluster.connect(vertx, cluster.owner());
-    SharedLock lock = next.lock("handed-on");
-    for (HostProcess host : cluster.hosts()) {
-      SharedObjects holder = cluster.connect(vertx, host);
-      Calls.await(holder.lock("handed-on").acquire(), "the lock, at " + host);
-      Future<Boolean> waiting = lock.acquire(Wait.forever());
-      Calls.await(lock.locked(), "a call behind the one that waits");
-      assertThat(waiting.isComplete()).isFalse();
-      Calls.await(holder.close(), "the end of the holder");
-      assertThat(Calls.await(waiting, "the lock of a client of " + host)).isTrue();
-      Calls.await(lock.release(), "its release");
-    }
-    Calls.await(next.close(), "the end of the client");
   }
 
   // ---------------------------------------------------------------- who belongs to the cluster

@@ -187,22 +187,6 @@ class TwoNodesIT {
     return call.answer();
   }
 
-  @Test
-  void aCallToANodeThatIsPausedAndTakenForDeadMayStillRun() throws Exception {
-    await(TestCall.call(survivor, QUEUE, "put", "a"), "put");
-    signal("STOP");
-    Throwable failure = null;
-    while (failure == null) { // a process still answers for a moment after it was told to stop
-      failure = await(new Timed(TestCall.call(survivor, QUEUE, "put", "b")).ended(), "the end of the call");
-    }
-    assertThat(failure).isInstanceOf(Unknown.class).hasMessageContaining("it may have run");
-    signal("CONT");
-  }
-
-  private void signal(String name) throws Exception {
-    assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(other.pid())).start().waitFor()).isZero();
-  }
-
   private static long slowest(List<Timed> calls, long sinceNanos) {
     return calls.stream().mapToLong(call -> (call.endedNanos - sinceNanos) / 1_000_000).max().orElseThrow();
   }

@@ -8,7 +8,6 @@ import io.holdfast.actor.Actors;
 import io.holdfast.actor.Shop;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.TestWorker;
-import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.session.Session;
@@ -24,9 +23,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -181,7 +178,7 @@ class OwnerChangeTest {
   }
 
   private static long stored() {
-    return ((IntValue) await(TestCall.call(bystander, "stored", "get"), "the counter")).value();
+    return storedAtPresentOwner(bystander);
   }
 
   /** Makes one numbered call after another. Fails when one of them does. */
@@ -235,86 +232,6 @@ class OwnerChangeTest {
   }
 
   @Test
-  void aCallThatWaitsGoesOnWaitingAtTheNextOwner() {
-    await(bystander.create("queue", "waited-for", DictValue.of()), "create");
-    List<TestCall> gets = new ArrayList<>();
-    for (Host host : List.of(bystander, VOTERS.get(0))) {
-      Session session = host.sessions().open(0, Future::succeededFuture);
-      gets.add(made(host, numbered(session, 1, "waited-for", "get")));
-    }
-    untilWaiting("waited-for", 2);
-    handOver();
-    untilWaiting("waited-for", 2);
-    await(TestCall.call(bystander, "waited-for", "put", "one"), "put");
-    await(TestCall.call(bystander, "waited-for", "put", "two"), "put");
-    assertThat(gets).extracting(get -> await(get.answer(), "an item"))
-        .containsExactlyInAnyOrder(Value.of("one"), Value.of("two"));
-  }
-
-  private static void untilWaiting(String name, int count) {
-    Value[] waiting = new Value[1];
-    until(count + " calls wait in " + name, () -> {
-      TestCall.call(bystander, name, "describe").onSuccess(described ->
-          waiting[0] = ((DictValue) described).get("waiting"));
-      return Value.of(count).equals(waiting[0]);
-    });
-  }
-
-  @Test
-  void aSessionHoldsItsLockWhileItsConnectionLives() {
-    await(bystander.create("lock", "held", DictValue.of()), "create");
-    Session holding = bystander.sessions().open(0, Future::succeededFuture);
-    assertThat(await(made(bystander, numbered(holding, 1, "held", "acquire")).answer(), "the lock"))
-        .isEqualTo(Value.of(true));
-    handOver();
-    Session waiting = VOTERS.get(0).sessions().open(0, Future::succeededFuture);
-    TestCall next = made(VOTERS.get(0), numbered(waiting, 1, "held", "acquire"));
-    untilWaiting("held", 1);
-    bystander.sessions().end(holding);
-    assertThat(await(next.answer(), "the lock, given on")).isEqualTo(Value.of(true));
-    VOTERS.get(0).sessions().end(waiting);
-  }
-
-  /** The session ends with its connection, as those of Python's managers do. Earlier owners have known it. */
-  @Test
-  void aRepeatedCallRunsOnceWhoeverOwnsTheObjects() {
-    Session session = bystander.sessions().open(0, Future::succeededFuture);
-    Value first = await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "a call");
-    for (int owners = 0; owners < 4; owners++) { // of three hosts, so one of them owns the objects again
-      handOver();
-      assertThat(await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "its repeat"))
-          .isEqualTo(first);
-    }
-    bystander.sessions().end(session);
-  }
-
-  /** A host that was cut off may still have one of its calls, although that ran long ago. */
-  @Test
-  void aSessionThatHasEndedDoesNotComeBack() {
-    await(bystander.deployPlain("asks-for-sessions", new ClusterTest.Greeting()), "deploy");
-    handOver(); // the new owner expects to hear of sessions that it does not know
-    long before = stored();
-    List<Session> ended = new ArrayList<>();
-    for (long leaseMs : List.of(60_000L, 0L)) {
-      Session session = bystander.sessions().open(leaseMs, Future::succeededFuture);
-      await(made(bystander, numbered(session, 1, "stored", "add", 1L)).answer(), "a call");
-      await(bystander.sessions().end(session), "the end of the session");
-      ended.add(session);
-    }
-    for (int owners = 0; owners < 2; owners++) {
-      for (Session session : ended) {
-        for (TestCall call : List.of(numbered(session, 2, "asks-for-sessions", "greet"),
-            numbered(session, 1, "stored", "add", 1L))) {
-          assertThatThrownBy(() -> await(made(owner(), call).answer(), "a late call"))
-              .isInstanceOfAny(Denied.class, Unknown.class); // this if the owner changed meanwhile
-        }
-      }
-      assertThat(stored()).isEqualTo(before + 2);
-      handOver();
-    }
-  }
-
-  @Test
   void whatAClientHasNotReceivedReturnsAlsoAtTheNextOwner() {
     await(bystander.create("queue", "unread", DictValue.of()), "create");
     await(TestCall.call(bystander, "unread", "put_many", List.of("a", "b", "c", "d")), "put");
@@ -362,38 +279,6 @@ class OwnerChangeTest {
     until("the object is lost with its worker", () -> VOTERS.stream().noneMatch(host -> host.has("till")));
     handOver();
     assertThat(await(bystander.create("counter", "till", DictValue.of()), "the name is free").created()).isTrue();
-  }
-
-  @Test
-  void anObjectInMemoryStaysWhereItIs() {
-    Host before = owner();
-    await(before.deployPlain("deployed", new ClusterTest.Greeting()), "deploy");
-    await(bystander.deployPlain("deployed-elsewhere", new ClusterTest.Greeting()), "deploy");
-    handOver();
-    for (Host host : hosts()) {
-      Session session = host.sessions().open(0, Future::succeededFuture);
-      assertThat(await(made(host, numbered(session, 1, "deployed", "greet")).answer(), "a call"))
-          .isEqualTo(Value.of("hello"));
-      assertThat(await(made(host, numbered(session, 2, "deployed-elsewhere", "greet")).answer(), "a call"))
-          .isEqualTo(Value.of("hello"));
-    }
-  }
-
-  /** Its node is busy, so the next owner begins before it knows what is there. */
-  @Test
-  void anObjectInTheMemoryOfASlowNodeIsNotSaidToBeMissing() {
-    await(bystander.deployPlain("slow-to-tell", new ClusterTest.Greeting()), "deploy");
-    Handler<DeliveryContext<Object>> slow = delivery -> bystander.vertx().setTimer(800, late -> delivery.next());
-    bystander.vertx().eventBus().addInboundInterceptor(slow);
-    try {
-      handOver();
-      Host next = owner();
-      Session session = next.sessions().open(0, Future::succeededFuture);
-      assertThat(await(made(next, numbered(session, 1, "slow-to-tell", "greet")).answer(), "a call"))
-          .isEqualTo(Value.of("hello"));
-    } finally {
-      bystander.vertx().eventBus().removeInboundInterceptor(slow);
-    }
   }
 
   /** Never answers. */

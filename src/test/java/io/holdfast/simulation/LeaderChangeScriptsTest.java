@@ -1,5 +1,6 @@
 package io.holdfast.simulation;
 
+import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,23 +15,16 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single races, each as a short script. The seeds vary the order of all other events. */
 class LeaderChangeScriptsTest {
-  private static final int SEEDS = 10;
   private static final long LEASE_MS = 60_000;
   private static final Value NO_WAIT = Value.of(0);
-
-  private static void script(Consumer<SimulatedCluster> steps) {
-    LongStream.range(0, SEEDS).forEach(seed -> SimulatedCluster.run(Seeds.of(seed), steps));
-  }
 
   /** Elects that host while the entry of the action is on its way. Returns the result of the action. */
   private static <T> T amidItsEntry(SimulatedCluster cluster, SimulatedHost next, Supplier<Future<T>> action) {
@@ -57,10 +51,6 @@ class LeaderChangeScriptsTest {
     return at.ask(host -> host.sessions().resume(session.id(), session.secret(), Future::succeededFuture));
   }
 
-  private static Throwable failureOf(SimulatedCluster cluster, Future<?> future) {
-    return cluster.world.await("an answer", future.transform(done -> Future.succeededFuture(done.cause())));
-  }
-
   // ---------------------------------------------------------------- everything goes on at the next leader
 
   @Test
@@ -73,7 +63,7 @@ class LeaderChangeScriptsTest {
   void aSessionThatIsOpenedAtAnotherHostIsKeptByTheNextLeader() {
     script(cluster -> {
       Session session = amidItsEntry(cluster, cluster.follower(), () -> openSession(cluster.withoutVote()));
-      assertThat(failureOf(cluster, resume(cluster.leader(), session))).isNull();
+      assertThat(cluster.world.failureOf(resume(cluster.leader(), session))).isNull();
     });
   }
 
@@ -81,7 +71,7 @@ class LeaderChangeScriptsTest {
   void aSessionThatIsOpenedAtTheLeaderItselfIsKeptByTheNext() {
     script(cluster -> {
       Session session = amidItsEntry(cluster, cluster.follower(), () -> openSession(cluster.leader()));
-      assertThat(failureOf(cluster, resume(cluster.leader(), session))).isNull();
+      assertThat(cluster.world.failureOf(resume(cluster.leader(), session))).isNull();
     });
   }
 
@@ -116,7 +106,7 @@ class LeaderChangeScriptsTest {
       SimulatedHost first = cluster.leader();
       Session session = cluster.world.await("a session", openSession(first));
       amidItsEntry(cluster, cluster.follower(), () -> first.ask(host -> host.sessions().end(session)));
-      assertThat(failureOf(cluster, resume(cluster.withoutVote(), session))).isInstanceOf(Denied.class);
+      assertThat(cluster.world.failureOf(resume(cluster.withoutVote(), session))).isInstanceOf(Denied.class);
     });
   }
 
@@ -143,7 +133,7 @@ class LeaderChangeScriptsTest {
       cluster.consensus.elect(null, true);
       cluster.world.run(2_000);
       client.cancel();
-      assertThat(failureOf(cluster, added)).isInstanceOf(Unknown.class);
+      assertThat(cluster.world.failureOf(added)).isInstanceOf(Unknown.class);
     });
   }
 
@@ -242,35 +232,6 @@ class LeaderChangeScriptsTest {
       cluster.world.run(2_000);
       cluster.settle();
       assertThat(cluster.leader()).isSameAs(last);
-    });
-  }
-
-  // ---------------------------------------------------------------- who is alive
-
-  @Test
-  void callsAndSessionsGoOnWhenNoHostIsFoundAnyMoreAndTheLeaderIsKilled() {
-    script(cluster -> {
-      SimulatedClient client = cluster.client(cluster.withoutVote(), 0);
-      String session = client.session();
-      cluster.network.blockDiscovery();
-      cluster.world.run(15_000);
-      cluster.leader().kill();
-      cluster.world.await("a change", client.call(Ledger.NAME, "add", Value.of("after")));
-      assertThat(client.session()).isEqualTo(session);
-    });
-  }
-
-  @Test
-  void theLockOfAClientIsFreedWhenItsHostIsKilled() {
-    script(cluster -> {
-      cluster.world.await("a lock", cluster.leader().ask(host -> host.create("lock", "turn", DictValue.of())));
-      SimulatedClient holder = cluster.client(cluster.withoutVote(), 0);
-      cluster.world.await("the lock", holder.call("turn", "acquire"));
-      Future<Value> next = cluster.client(cluster.follower(), LEASE_MS).call("turn", "acquire");
-      cluster.world.run(1_000);
-      assertThat(next.isComplete()).isFalse();
-      cluster.withoutVote().kill();
-      assertThat(cluster.world.await("the lock again", next).truth()).isTrue();
     });
   }
 

@@ -1,15 +1,21 @@
 package io.holdfast.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
+import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Three voters and a host without a vote, with a {@link Ledger}. */
 final class SimulatedCluster {
   static final int VOTERS = 3;
   static final int MACHINES = VOTERS + 1;
+  private static final int SEEDS_OF_A_SCRIPT = 10;
   private static final int SHOWN_LINES = 150;
 
   final World world;
@@ -48,6 +54,11 @@ final class SimulatedCluster {
     return transcript;
   }
 
+  /** Runs the steps with several seeds, which vary the order of all other events. */
+  static void script(Consumer<SimulatedCluster> steps) {
+    LongStream.range(0, SEEDS_OF_A_SCRIPT).forEach(seed -> run(Seeds.of(seed), steps));
+  }
+
   private void logged(String line, boolean isError) {
     world.note("  log: " + line);
     world.require(!isError, () -> "a host has logged an error: " + line);
@@ -58,7 +69,7 @@ final class SimulatedCluster {
     world.afterEachEvent(this::checkLeaders);
     hosts().forEach(host -> world.await("the start of " + host, host.ready()));
     settle();
-    world.await("the ledger", hosts[0].ask(host -> host.create(Ledger.TYPE.name(), Ledger.NAME, DictValue.of())));
+    create(Ledger.TYPE.name(), Ledger.NAME);
   }
 
   /** A host runs calls only in a term in which it was elected. So no term has two leaders. */
@@ -108,6 +119,18 @@ final class SimulatedCluster {
     world.until("all hosts follow the leader", 10_000, () -> consensus.leader() != null
         && leader().role() instanceof Role.Leader && hosts().stream().allMatch(host -> !host.runs() || host == leader()
             || host.role().equals(new Role.Follower(leader().nodeId))));
+  }
+
+  /** Has the leader hand over, and waits until all follow the next. */
+  void handOver() {
+    SimulatedHost before = leader();
+    world.await("a hand-over", before.ask(Host::handOver));
+    settle();
+    assertThat(leader()).isNotSameAs(before);
+  }
+
+  void create(String type, String name) {
+    world.await("the " + type, leader().ask(host -> host.create(type, name, DictValue.of())));
   }
 
   /** A client that is connected there. */

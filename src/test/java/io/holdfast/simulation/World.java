@@ -115,4 +115,10 @@ final class World {
     }
     return future.result();
   }
+
+  /** Why the future fails, within a simulated minute; null if it succeeds. */
+  Throwable failureOf(Future<?> future) {
+    until("an answer", 60_000, future::isComplete);
+    return future.cause();
+  }
 }
