@@ -125,4 +125,25 @@ public interface SharedSchedule extends FormerSchedule {
   default Future<Boolean> every(String name, Duration every, ObjectCall call) {
     return every(name, every.toMillis(), call);
   }
+
+  /** As {@link #at(String, long, ObjectCall, Optional)}. */
+  default Future<Boolean> at(String name, Instant time, ObjectCall call, Duration timeLimit) {
+    return at(name, time.toEpochMilli(), call, Optional.of(timeLimit.toMillis()));
+  }
+
+  /** As {@link #after(String, long, ObjectCall, Optional)}. */
+  default Future<Boolean> after(String name, Duration delay, ObjectCall call, Duration timeLimit) {
+    return after(name, delay.toMillis(), call, Optional.of(timeLimit.toMillis()));
+  }
+
+  /** As {@link #every(String, long, ObjectCall, Missed, Optional)}. */
+  default Future<Boolean> every(String name, Duration every, ObjectCall call, Missed missed, Duration timeLimit) {
+    return every(name, every.toMillis(), call, missed, Optional.of(timeLimit.toMillis()));
+  }
+
+  /** As {@link #cron(String, String, ObjectCall, String, Missed, Optional)}. */
+  default Future<Boolean> cron(String name, String expression, ObjectCall call, String zone, Missed missed,
+      Duration timeLimit) {
+    return cron(name, expression, call, zone, missed, Optional.of(timeLimit.toMillis()));
+  }
 }
