@@ -6,9 +6,11 @@ import time
 import unittest
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
+from unittest import mock
 
 import holdfast
 from holdfast import aio
+from holdfast.pool import Pool
 from holdfast.times import in_ms
 
 from .host import HOST, KEY
@@ -73,7 +75,7 @@ class TimesTest(unittest.TestCase):
         self.assertEqual(limiter.change_options(per=2 * HOUR)["per_ms"], 7_200_000)
 
     def test_the_results_of_a_pool_take_a_timedelta(self) -> None:
-        pool: Any = self.m.Pool(1)
+        pool: Any = Pool(mock.Mock(), 3)  # whose host never answers
         self.addCleanup(pool.terminate)
         for wait in (pool.apply_async(time.sleep, (60,)).get, pool.map_async(time.sleep, [60]).get,
                      pool.starmap_async(time.sleep, [(60,)]).get, pool.imap(time.sleep, [60]).next,
