@@ -34,6 +34,7 @@ public abstract class Call {
   private boolean madeFacts;
   private volatile boolean doubtful;
   private volatile boolean copied;
+  private boolean keepsAnswer;
   private Runnable cancel; // guarded by this, as is cancelled
   private boolean cancelled;
   private volatile boolean toConfirm;
@@ -154,6 +155,16 @@ public abstract class Call {
    */
   public boolean mayHaveCopies() {
     return copied || doubtful;
+  }
+
+  /** The object admits the call, which is no read and {@link #mayHaveCopies}. */
+  public final void keepAnswer() {
+    keepsAnswer = true;
+  }
+
+  /** Whether its answer is kept also if it makes no facts. */
+  public final boolean keepsAnswer() {
+    return keepsAnswer;
   }
 
   private static boolean saysNothingOfEarlier(HoldfastException refusal) {
@@ -287,6 +298,7 @@ public abstract class Call {
   /** What the call changed has been taken back. */
   public final void forgetFacts() {
     madeFacts = false;
+    keepsAnswer = false;
   }
 
   /**

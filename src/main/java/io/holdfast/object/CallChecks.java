@@ -46,6 +46,9 @@ final class CallChecks {
     if (operation.grows()) {
       live.requireRoomToGrow(call);
     }
+    if (!operation.reads() && call.mayHaveCopies()) {
+      call.keepAnswer();
+    }
   }
 
   /**

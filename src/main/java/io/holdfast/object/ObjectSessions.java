@@ -12,7 +12,6 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
-import io.holdfast.model.OperationModel;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,14 +123,10 @@ final class ObjectSessions {
     return false;
   }
 
-  /** See {@link Call#mayHaveCopies}. A call that was only refused, or whose connection broke, may be made again. */
+  /** See {@link Call#mayHaveCopies}. A call whose connection broke while it waited may be made again. */
   private boolean stopsItsCopies(Call call, HoldfastException failure) {
-    if (!call.mayHaveCopies() || failure instanceof Cancelled || failure instanceof Unavailable || live.hasEnded()) {
-      return false;
-    }
-    OperationModel operation = ObjectOperations.MODEL.find(call.operation());
-    operation = operation == null ? live.type.model().find(call.operation()) : operation;
-    return operation == null || !operation.reads(); // a batch has no model
+    return call.keepsAnswer() && !(failure instanceof Cancelled || failure instanceof Unavailable) && !live.hasEnded()
+        && live.host.journal().refusal() == null; // else the reads of the object would wait for a full disk
   }
 
   /** Puts back what a call removed, if its answer is still kept. @return whether the object has everything again */

@@ -166,6 +166,22 @@ class LeaderChangeScriptsTest {
   }
 
   @Test
+  void aLateCopyDropsNoObjectThatWasMadeAfterTheRepeatFoundNone() {
+    script(cluster -> {
+      SimulatedClient client = cluster.client(cluster.withoutVote(), LEASE_MS);
+      cluster.network.isolate(cluster.withoutVote().machine, Wire.HOLDS);
+      Future<Value> dropped = client.call("hits", "drop");
+      cluster.world.run(100);
+      client.connect(cluster.follower());
+      assertThat(cluster.world.failureOf(dropped)).isInstanceOf(NoSuchObject.class);
+      cluster.create("counter", "hits");
+      cluster.network.heal();
+      cluster.world.run(3_000);
+      assertThat(cluster.leader().host().has("hits")).isTrue();
+    });
+  }
+
+  @Test
   void aSessionStaysEndedWhenItsOwnHostIsElected() {
     script(cluster -> {
       SimulatedHost own = cluster.follower();

@@ -6,21 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Host;
+import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
-import io.holdfast.model.Arguments;
-import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
-import io.holdfast.model.PromisedCall;
+import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of sessions, waiting calls and objects in memory when hosts hand over, fall silent or die. */
 class SessionsAndPlacesScriptsTest {
   private static final long LEASE_MS = 60_000;
+  private static final long SHORT_LEASE_MS = 3_000;
   private static final Value HELLO = Value.of("hello");
 
   /** A plain class, whose objects live in the memory of a host. */
@@ -35,10 +39,7 @@ class SessionsAndPlacesScriptsTest {
   }
 
   private static Future<Value> numbered(SimulatedHost at, String session, long number, String id) {
-    PromisedCall call = new PromisedCall(CallTarget.of(Ledger.NAME), "add", Arguments.positional(Value.of(id)),
-        new Caller(session, "", number, number));
-    at.entrance.execute(() -> at.host().router().call(call));
-    return call.answer();
+    return at.call(new Caller(session, "", number, number), Ledger.NAME, "add", Value.of(id));
   }
 
   // ---------------------------------------------------------------- hand-overs
@@ -102,13 +103,99 @@ class SessionsAndPlacesScriptsTest {
       cluster.world.await("its end", at.ask(host -> host.sessions().end(host.sessions().find(session))));
       for (int leaders = 0; leaders < 2; leaders++) {
         cluster.handOver();
-        PromisedCall greet = new PromisedCall(CallTarget.of("greeter"), "greet", Arguments.positional(),
-            new Caller(session, "", 2, 2));
-        at.entrance.execute(() -> at.host().router().call(greet));
-        assertThat(cluster.world.failureOf(greet.answer())).isInstanceOf(Denied.class);
+        assertThat(cluster.world.failureOf(at.call(new Caller(session, "", 2, 2), "greeter", "greet")))
+            .isInstanceOf(Denied.class);
         assertThat(cluster.world.failureOf(numbered(at, session, 1, "once"))).isInstanceOf(Denied.class);
       }
     });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void callsThatDoNotWaitForEachOtherStayInOrder(boolean isKilled, boolean atVoter) {
+    script(cluster -> {
+      SimulatedHost first = cluster.leader();
+      List<SimulatedHost> at = !atVoter ? List.of(cluster.withoutVote()) : cluster.hosts().stream()
+          .filter(host -> host.log != null && !(isKilled && host == first)).toList();
+      List<String> sessions = at.stream().map(host -> cluster.client(host, LEASE_MS).session()).toList();
+      List<Future<Value>> answers = new ArrayList<>();
+      for (int number = 1; number <= 400; number++) {
+        if (number == 20 && isKilled) {
+          first.kill();
+          cluster.world.after(100, () -> cluster.consensus.elect(cluster.follower().log, true));
+        } else if (number == 20) {
+          first.ask(Host::handOver);
+        }
+        for (int i = 0; i < at.size(); i++) {
+          answers.add(at.get(i).call(new Caller(sessions.get(i), "", number, 1), Ledger.NAME, "add",
+              Value.of(i + "-" + (1_000 + number))));
+        }
+        cluster.world.run(1);
+      }
+      cluster.world.await("all answers", Future.all(answers));
+      assertThat(cluster.promises.ledger().stream().collect(Collectors.groupingBy(id -> id.charAt(0))).values())
+          .hasSize(at.size()).allSatisfy(ids -> assertThat(ids).isSorted());
+    });
+  }
+
+  // ---------------------------------------------------------------- leases
+
+  @Test
+  void aLeaseThatRunsOutAtALeaderThatWasDeposedMeanwhileEndsNoSession() {
+    script(cluster -> {
+      SimulatedHost first = cluster.leader();
+      SimulatedHost at = cluster.withoutVote();
+      Session.Attachment connection = Future::succeededFuture;
+      Session session = open(cluster, at, connection);
+      at.entrance.execute(() -> at.host().sessions().detach(session, connection));
+      cluster.world.run(200);
+      first.pause(true);
+      cluster.network.isolate(first.machine, Wire.HOLDS);
+      cluster.world.run(1_000);
+      cluster.world.await("the session", resume(at, session));
+      cluster.world.run(SHORT_LEASE_MS);
+      first.log.applier.hold();
+      first.pause(false);
+      cluster.world.run(10);
+      first.log.applier.release();
+      cluster.network.heal();
+      cluster.world.run(5_000);
+      cluster.world.await("a call", numbered(at, session.id(), 1, "lives"));
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theLeaseOfAClientThatLeavesAHostWhileItTakesOverRunsAsAnyOther(boolean comesBack) {
+    script(cluster -> {
+      SimulatedHost next = cluster.follower();
+      Session.Attachment connection = Future::succeededFuture;
+      Session session = open(cluster, next, connection);
+      cluster.world.await("a call", numbered(next, session.id(), 1, "first"));
+      next.core.hold();
+      cluster.consensus.elect(next.log, true);
+      cluster.world.run(300);
+      next.entrance.execute(() -> next.host().sessions().detach(session, connection));
+      cluster.world.run(20);
+      next.core.release();
+      cluster.world.run(1_000);
+      if (comesBack) {
+        cluster.world.await("the session", resume(cluster.withoutVote(), session));
+      }
+      cluster.world.run(SHORT_LEASE_MS);
+      assertThat(cluster.promises.hasEnded(session.id())).isEqualTo(!comesBack);
+    });
+  }
+
+  private static Session open(SimulatedCluster cluster, SimulatedHost at, Session.Attachment connection) {
+    return cluster.world.await("a session", at.ask(host -> {
+      Session session = host.sessions().open(SHORT_LEASE_MS, connection);
+      return session.kept().map(session);
+    }));
+  }
+
+  private static Future<Session> resume(SimulatedHost at, Session session) {
+    return at.ask(host -> host.sessions().resume(session.id(), session.secret(), Future::succeededFuture));
   }
 
   // ---------------------------------------------------------------- objects in memory

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 final class SimulatedCluster {
   static final int VOTERS = 3;
   static final int MACHINES = VOTERS + 1;
-  private static final int SEEDS_OF_A_SCRIPT = 10;
+  private static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants", 10);
   private static final int SHOWN_LINES = 150;
 
   final World world;

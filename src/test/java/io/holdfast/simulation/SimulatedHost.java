@@ -5,6 +5,11 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.cluster.Role;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -99,6 +104,13 @@ final class SimulatedHost {
   /** Runs the task as one of its entrances would. */
   <T> Future<T> ask(Function<Host, Future<T>> task) {
     return entrance.scheduler().ask(() -> task.apply(host));
+  }
+
+  /** Makes a call, as one of its entrances would. */
+  Future<Value> call(Caller caller, String object, String operation, Value... arguments) {
+    PromisedCall call = new PromisedCall(CallTarget.of(object), operation, Arguments.positional(arguments), caller);
+    entrance.execute(() -> host.router().call(call));
+    return call.answer();
   }
 
   boolean isDead() {

@@ -29,10 +29,11 @@ final class SimulatedLog implements ReplicatedLog {
   private static final long MOST_WAITING_BYTES = 1 << 20;
 
   final SimulatedHost host;
+  /** The thread that replays, and tells the host when to discard its objects. */
+  final SimulatedThread applier;
   private final World world;
   private final Consensus consensus;
   private final SimulatedThread elections;
-  private final SimulatedThread applier;
   private final DiskRoom room = new DiskRoom(() -> Long.MAX_VALUE, () -> 0, 0);
   private LogHead head = new LogHead(Protocol.OWN.least(), 1);
   private Replica replica; // null unless it is open

@@ -11,7 +11,6 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
-import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.ObjectPlaces;
@@ -201,6 +200,11 @@ public final class ClusterDirectory implements Directory {
     clock.run(leadership::stepDownIfOver);
   }
 
+  @Override
+  public void discarded() {
+    clock.run(succession::discarded);
+  }
+
   private void look() {
     peers.look();
     voters.look();
@@ -273,6 +277,8 @@ public final class ClusterDirectory implements Directory {
       forwarder.toNode(at.get(), call);
     } else if (knowsMissing(name) || ObjectPlaces.saysNode(name)) {
       call.fail(Missing.of(call.target(), places.missing(name)));
+    } else if (decides() && isHere(name)) {
+      forwarder.queueUp(call);
     } else if (decides()) {
       forwarder.postpone(call);
     } else {
@@ -321,12 +327,11 @@ public final class ClusterDirectory implements Directory {
    */
   private boolean knowsMissing(String name) {
     Term term = leadership.serving();
-    if (term == null) {
-      return false;
-    }
-    LocalObject entry = local.objects().entry(name);
-    return (entry == null || !entry.isFromJournal()) && local.actors().tableOf(name) == null && !term.isOver()
-        && succession.knowsAllNames();
+    return term != null && !isHere(name) && !term.isOver() && succession.knowsAllNames();
+  }
+
+  private boolean isHere(String name) {
+    return local.objects().has(name) || local.actors().tableOf(name) != null;
   }
 
   @Override

@@ -18,9 +18,15 @@ import io.holdfast.model.Call;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -46,6 +52,9 @@ final class Forwarder {
   private final Consumer<Call> here;
   private final Supplier<String> whyNoLeader;
   private final Set<Trip> waiting = new LinkedHashSet<>();
+  /** While it is not 0, new calls for the leader queue up, so that they do not overtake those that wait. */
+  private final AtomicInteger ahead = new AtomicInteger();
+  private boolean isSendingOn; // the calls that have waited
   private boolean willRetry;
 
   /** @param here has this node route a call anew */
@@ -62,7 +71,7 @@ final class Forwarder {
   // ---------------------------------------------------------------- sending
 
   void toLeader(Call call) {
-    new Trip(call, false).toLeader();
+    new Trip(call, false).begin();
   }
 
   /** Sends the call to the node that has its object in memory. */
@@ -72,12 +81,17 @@ final class Forwarder {
 
   /** Routes the call again in a moment: this node leads, or is about to, and does not know all objects yet. */
   void postpone(Call call) {
-    new Trip(call, false).await();
+    new Trip(call, false).await(false);
+  }
+
+  /** The object is here, but this node has not {@link #takes taken} the call. */
+  void queueUp(Call call) {
+    new Trip(call, false).await(true);
   }
 
   /** Has the leader run a call that may run twice. */
   Future<Value> ask(PromisedCall call) {
-    new Trip(call, true).toLeader();
+    new Trip(call, true).begin();
     return call.answer();
   }
 
@@ -91,10 +105,16 @@ final class Forwarder {
   /** Whether this node runs the call. If its term ends before the answer, the call goes on at the next leader. */
   boolean takes(Call call) {
     Term term = leadership.serving();
-    if (term != null) {
-      call.rescuedBy((failed, failure) -> endedWith(term, failure) && rescue(failed, failure));
+    if (term == null || mustQueue() && !(call instanceof NodeCall)) {
+      return false;
     }
-    return term != null;
+    call.rescuedBy((failed, failure) -> endedWith(term, failure) && rescue(failed, failure));
+    return true;
+  }
+
+  /** Ask it after the role: it is true before that changes. */
+  private boolean mustQueue() {
+    return ahead.get() > 0 && !(clock.isCurrent() && isSendingOn);
   }
 
   /** Answers questions while this node keeps the sessions. A former leader must not deny what it has forgotten. */
@@ -128,37 +148,59 @@ final class Forwarder {
 
   // ---------------------------------------------------------------- waiting; on the core's thread
 
-  /** There is a leader: the calls go there that wait for one, or for an answer of the one before. */
-  void leaderIs(String node) {
-    link.leaderIs(node, false);
-    clock.after(FAREWELL_MS, () -> {
-      if (node.equals(leadership.leader())) {
-        link.leaderIs(node, true);
-      }
-    });
-    retry();
+  /** Changes the role. If that node leads then, all calls go there that wait or that others have not answered. */
+  void changeLeader(String node, Runnable changeRole) {
+    ahead.incrementAndGet();
+    changeRole.run();
+    if (node.equals(leadership.leader())) {
+      link.leaderIs(node, false);
+      clock.after(FAREWELL_MS, () -> {
+        if (node.equals(leadership.leader())) {
+          link.leaderIs(node, true);
+        }
+      });
+      retry();
+    }
+    ahead.decrementAndGet();
   }
 
   /** Sends the calls on that wait, or ends those that cannot wait any longer. */
   void retry() {
-    boolean hasLeader = leadership.leader() != null;
-    for (Trip trip : List.copyOf(waiting)) {
-      if (trip.isOver() && waiting.remove(trip)) {
-        trip.giveUp();
-      } else if (hasLeader && waiting.remove(trip)) {
-        trip.toLeader();
+    isSendingOn = true;
+    for (Trip trip : inOrderOfTheirCallers()) {
+      if (trip.isOver()) {
+        trip.leave(trip::giveUp);
+      } else if (leadership.leader() != null) {
+        trip.leave(trip::begin);
       }
     }
+    isSendingOn = false;
   }
 
-  private void retrySoon() {
+  /** Calls come back in any order. Those of one session take each other's places, so that their numbers ascend. */
+  private List<Trip> inOrderOfTheirCallers() {
+    Map<String, Queue<Trip>> numbered = new HashMap<>();
+    waiting.stream().filter(trip -> trip.call.caller().repeatable())
+        .sorted(Comparator.comparingLong(trip -> trip.call.caller().callId()))
+        .forEach(trip -> numbered.computeIfAbsent(trip.call.caller().session(), first -> new ArrayDeque<>()).add(trip));
+    return waiting.stream().map(trip -> trip.call.caller().repeatable()
+        ? numbered.get(trip.call.caller().session()).poll() : trip).toList();
+  }
+
+  /** @param isDue whether a leader may take the calls at once; else one has just returned them, or there is none */
+  private void planRetry(boolean isDue) {
+    Runnable planned = () -> {
+      willRetry = false;
+      retry();
+      planRetry(false);
+    };
     if (!willRetry && !waiting.isEmpty()) {
       willRetry = true;
-      clock.after(RETRY_MS, () -> {
-        willRetry = false;
-        retry();
-        retrySoon();
-      });
+      if (isDue) {
+        clock.run(planned);
+      } else {
+        clock.after(RETRY_MS, planned);
+      }
     }
   }
 
@@ -167,9 +209,11 @@ final class Forwarder {
     private final Call call;
     private final boolean mayRunTwice;
     private boolean mayHaveRun;
+    private boolean hasFailed;
     private long untilMs = clock.nowMs() + LONGEST_WAIT_MS;
     private String node; // this and the rest: of the latest attempt
-    private boolean isForLeader;
+    private boolean isForLeader = true;
+    private int weight; // in the count of those that are ahead
     private long sentMs = clock.nowMs();
 
     Trip(Call call, boolean mayRunTwice) {
@@ -178,14 +222,14 @@ final class Forwarder {
       mayHaveRun = call.isDoubtful();
     }
 
-    void toLeader() {
+    void begin() {
       String leader = leadership.leader();
-      if (leader == null) {
-        await();
+      if (leader == null || mustQueue()) {
+        await(true);
       } else if (!leader.equals(leadership.nodeId()) && !(call instanceof NodeCall)) {
         send(leader, true);
       } else if (call instanceof Question) {
-        call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await());
+        call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await(true));
         link.answerHere(call);
       } else {
         here.accept(call);
@@ -244,27 +288,42 @@ final class Forwarder {
         call.doubt();
       }
       mayHaveRun |= thisTime;
+      hasFailed = true;
       // A host that has stopped returns each call at once. That is no new wait, or the call would travel for ever.
       untilMs = clock.nowMs() - sentMs < FAREWELL_MS ? untilMs : clock.nowMs() + LONGEST_WAIT_MS;
-      await();
+      await(isForLeader);
     }
 
-    /** Returns true, for a {@link Call.Rescue}. */
-    boolean await() {
-      if (!clock.isCurrent()) {
-        clock.run(this::await);
-      } else if (isOver()) {
-        giveUp();
+    /** Returns true, for a {@link Call.Rescue}. @param holdsUpOthers whether new calls queue up behind it */
+    boolean await(boolean holdsUpOthers) {
+      weight = holdsUpOthers ? 1 : 0;
+      ahead.addAndGet(weight);
+      if (clock.isCurrent()) {
+        join();
       } else {
-        waiting.add(this);
-        retrySoon();
-        call.onCancel(() -> clock.run(() -> {
-          if (waiting.remove(this)) {
-            fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled");
-          }
-        }));
+        clock.run(this::join);
       }
       return true;
+    }
+
+    private void join() {
+      waiting.add(this);
+      if (isOver()) {
+        leave(this::giveUp);
+        return;
+      }
+      planRetry(weight > 0 && !hasFailed && leadership.leader() != null);
+      call.onCancel(() -> clock.run(() -> leave(() ->
+          fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"))));
+    }
+
+    /** Ends its wait and takes the next step, unless that has happened. */
+    void leave(Runnable next) {
+      if (waiting.remove(this)) {
+        int before = weight;
+        next.run();
+        ahead.addAndGet(-before);
+      }
     }
 
     boolean isOver() {

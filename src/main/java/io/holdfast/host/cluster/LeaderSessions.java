@@ -136,6 +136,9 @@ final class LeaderSessions {
   }
 
   private Future<Value> detached(String from, Fields said) {
+    if (from.equals(leadership.nodeId())) {
+      sessions.takeBack(said.text(0));
+    }
     Session session = sessions.find(said.text(0));
     if (session != null) {
       session.advanceFloor(said.number(1));

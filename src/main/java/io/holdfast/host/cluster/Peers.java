@@ -119,10 +119,12 @@ final class Peers {
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !problem.equals(told)
         || leadership.role().equals(new Role.Follower(null));
     told = problem;
+    // Without a log, the oldest member leads. If a link could drop it, one busy event loop would make two leaders.
+    boolean hasElections = log != null || haveMetVoter();
     for (String node : others()) {
       int silent = link.hasAnswered(node) ? 0 : silentLooks.getOrDefault(node, 0) + 1;
       silentLooks.put(node, silent);
-      if (silent >= LOOKS_TO_LEAVE) {
+      if (hasElections ? silent >= LOOKS_TO_LEAVE : !members.nodes().contains(node)) {
         left(node);
       } else if (refresh || silent >= LOOKS_TO_PING) {
         greet(node);

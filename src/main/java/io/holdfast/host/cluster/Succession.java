@@ -5,11 +5,13 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ final class Succession {
   private static final long INTRODUCTION_OF_FORMER_MS = 100;
   /** How long a name that nobody has mentioned may still belong to a busy node that has said nothing yet. */
   private static final long LATE_INTRODUCTIONS_MS = 3_000;
+  /** How long a former leader waits for the end of its objects before it sends calls to the next. */
+  private static final long DISCARDING_MS = 1_000;
 
   private final Leadership leadership;
   private final ReplicatedLog log; // null if this node cannot vote
@@ -47,6 +51,7 @@ final class Succession {
   private final Scheduler clock;
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
+  private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
   private long latestTerm; // of a log
   private Runnable whenLeading = () -> { };
 
@@ -95,10 +100,11 @@ final class Succession {
       return;
     }
     leadership.takeOver(term);
+    discarded = Promise.promise();
     latestTerm = Math.max(latestTerm, term.number());
     voters.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
     Map<String, Future<Void>> all = new TreeMap<>();
-    peers.others().forEach(node -> all.put(node, introduce(node, term)));
+    peers.others().forEach(node -> all.put(node, introduce(node, term.number())));
     introduced = Future.join(List.copyOf(all.values()));
     all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
     clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values()))).onComplete(done -> {
@@ -115,23 +121,19 @@ final class Succession {
   }
 
   private boolean serve(Term term) {
-    boolean serves = leadership.serve(term);
-    if (serves) {
-      leaderIs(leadership.nodeId());
-    }
-    return serves;
+    leaderIs(leadership.nodeId(), () -> leadership.serve(term));
+    return leadership.serving() == term;
   }
 
   /** A node that comes back must name its sessions again, though it may still follow this one. */
   void met(String node, Peer said, boolean isNew) {
-    Term term = leadership.keeping();
-    if (term != null && (isNew || !said.owner().equals(leadership.nodeId()))) {
-      introduce(node, term);
+    if (leadership.keeping() != null && (isNew || !said.owner().equals(leadership.nodeId()))) {
+      introduce(node, latestTerm); // version 0.2 may have announced a later term than the log's
     }
   }
 
-  private Future<Void> introduce(String node, Term term) {
-    return link.ask(node, LEADS, Value.of(term.number()), Value.of(log == null ? NO_LOG : log.cluster()))
+  private Future<Void> introduce(String node, long term) {
+    return link.ask(node, LEADS, Value.of(term), Value.of(log == null ? NO_LOG : log.cluster()))
         .onSuccess(inMemory -> names.areAt(node, Fields.of(inMemory).texts())).onFailure(e -> clock.run(() -> {
           if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
             logger.warn("node {} did not accept this host as the owner: {}", node, e.getMessage());
@@ -151,6 +153,13 @@ final class Succession {
 
   // ---------------------------------------------------------------- another node leads
 
+  /** See {@link Directory#discarded}. */
+  void discarded() {
+    if (discarded != null) {
+      discarded.tryComplete();
+    }
+  }
+
   /** Answers the names of the objects that this node has in its memory. */
   private Future<Value> follow(String leader, long term, String cluster) {
     boolean hasLog = !cluster.equals(NO_LOG);
@@ -164,13 +173,22 @@ final class Succession {
     }
     latestTerm = hasLog ? term : 0;
     sessions.introduce(leader, !hasLog); // before any call
-    leadership.follow(leader);
-    leaderIs(leader);
+    if (discarded == null) {
+      leaderIs(leader, () -> leadership.follow(leader));
+    } else { // new calls of its clients must not overtake those that its objects still have to return
+      leadership.follow(null);
+      clock.atMost(DISCARDING_MS, discarded.future()).onComplete(over -> {
+        if (latestTerm == (hasLog ? term : 0) && !leadership.isElected()) {
+          discarded = null;
+          leaderIs(leader, () -> leadership.follow(leader));
+        }
+      });
+    }
     return Future.succeededFuture(Value.from(names.inMemory()));
   }
 
-  private void leaderIs(String node) {
-    latestLeader = node;
-    forwarder.leaderIs(node);
+  private void leaderIs(String node, Runnable changeRole) {
+    forwarder.changeLeader(node, changeRole);
+    latestLeader = node.equals(leadership.leader()) ? node : latestLeader;
   }
 }

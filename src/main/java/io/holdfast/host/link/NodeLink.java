@@ -97,7 +97,7 @@ public final class NodeLink {
 
   /** Registers this node's address again: the cluster may have lost it. Nothing is missed meanwhile. */
   public Future<Void> register() {
-    return clock.ask(() -> transport.listen(this::receive));
+    return clock.ask(() -> closed ? Future.succeededFuture() : transport.listen(this::receive));
   }
 
   /** Stops sending and receiving. Calls under way fail. */

@@ -9,6 +9,8 @@ import io.holdfast.object.Clock;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.wire.FrameOutput.FrameTooLong;
 import io.vertx.core.buffer.Buffer;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -218,7 +220,7 @@ public final class RemoteNode {
    * @param why as in {@link Fate#lost}
    */
   void moved(boolean all, String why) {
-    outgoing.forEach((id, sent) -> {
+    new TreeMap<>(outgoing).forEach((id, sent) -> {
       if (sent.fate.isForLeader() && (all || sent.fate.mayRepeat())) {
         answered(id, moved -> moved.fate.lost(true, why));
       }
@@ -228,7 +230,7 @@ public final class RemoteNode {
   /** @param who has left the cluster: "this node" or "that node" */
   void left(String who) {
     gone = who;
-    for (long id : outgoing.keySet()) {
+    for (long id : new TreeSet<>(outgoing.keySet())) {
       answered(id, this::failUnanswered);
     }
     incoming.values().forEach(Call::callerLeft);

@@ -27,8 +27,11 @@ public interface Scheduler extends Clock {
     return done.future();
   }
 
-  /** Completes on the thread when the future is complete, with whatever outcome, or after that time at the latest. */
+  /** Waits for the future, whatever its outcome, but no longer than that. If it has waited, it is on the thread. */
   default Future<Void> atMost(long ms, Future<?> future) {
+    if (future.isComplete()) {
+      return Future.succeededFuture();
+    }
     Promise<Void> over = Promise.promise();
     Timer timer = after(ms, over::tryComplete);
     future.onComplete(done -> run(() -> {

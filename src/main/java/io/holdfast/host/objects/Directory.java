@@ -43,6 +43,11 @@ public interface Directory {
     // it never does
   }
 
+  /** The objects of that term have ended, and so have all their calls. */
+  default void discarded() {
+    // as above
+  }
+
   /** Whether a call of a durable object may run here. If the term ends first, the call goes on at the next leader. */
   default boolean takes(Call call) {
     return true;

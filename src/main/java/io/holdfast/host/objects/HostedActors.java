@@ -78,13 +78,15 @@ public final class HostedActors implements ActorHost {
   }
 
   /** Another host leads. Looks at every actor. */
-  synchronized void disown(HoldfastException reason) {
+  synchronized Future<?> disown(HoldfastException reason) {
     ActorTable before = table;
     table = null;
-    if (before != null) {
-      before.close(reason);
-      before.uncount();
+    if (before == null) {
+      return Future.succeededFuture();
     }
+    Future<?> ended = before.close(reason);
+    before.uncount();
+    return ended;
   }
 
   /** The host stops. The table stays, so that a snapshot that is being made fails. */

@@ -40,11 +40,6 @@ public final class LocalObject {
     this.lasts = lasts;
   }
 
-  /** Whether it existed before this host was started or elected. */
-  public boolean isFromJournal() {
-    return revived || dormant != null;
-  }
-
   /** Deploys the object first, if it comes from the journal and has not been called yet. */
   public Future<ObjectVerticle> made() {
     Dormant sleeper = dormant;

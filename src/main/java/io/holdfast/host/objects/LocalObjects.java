@@ -364,7 +364,8 @@ public final class LocalObjects {
    * Another host owns the stored objects now. Removes all of them at once, and ends them for the given reason. Their
    * names may be restored again as soon as this returns.
    */
-  void disown(HoldfastException reason) {
+  Future<?> disown(HoldfastException reason) {
+    List<Future<Void>> ends = new ArrayList<>();
     for (LocalObject entry : entries.values()) {
       if (entry.lasts) {
         forget(entry);
@@ -373,11 +374,12 @@ public final class LocalObjects {
         entry.made.tryFail(reason);
         if (verticle != null) {
           verticle.stopListening();
-          verticle.end(reason).eventually(() -> entry.deployment.compose(vertx::undeploy)).otherwiseEmpty();
+          ends.add(verticle.end(reason).onComplete(over -> entry.deployment.compose(vertx::undeploy).otherwiseEmpty()));
         }
       }
     }
     leaving.clear();
+    return Future.join(ends);
   }
 
   /** Ends the object with this name for the given reason, even if it is still being created. */

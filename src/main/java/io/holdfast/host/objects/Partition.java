@@ -118,8 +118,7 @@ public final class Partition implements Replica {
     if (replayed == null) {
       Unavailable reason = new Unavailable("the call did not run: another host owns the objects of the cluster "
           + "now; repeat the call");
-      actors.disown(reason);
-      objects.disown(reason);
+      Future.join(actors.disown(reason), objects.disown(reason)).onComplete(ended -> directory.discarded());
       services.unfit().clear();
       sessions.disown();
     }

@@ -141,7 +141,7 @@ public final class Router implements Routes {
     }
     Future<Value> answer;
     try {
-      answer = session.once(call.caller().callId(), call.operation(), first -> {
+      answer = session.once(call, first -> {
         PromisedCall inner = PromisedCall.inPlaceOf(call, call.data());
         inner.answer().onComplete(first);
         route(inner, service);

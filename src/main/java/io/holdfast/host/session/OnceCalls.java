@@ -1,8 +1,10 @@
 package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Call;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -23,9 +25,11 @@ final class OnceCalls {
   /**
    * @param operation the name of the operation
    * @param floor the session has all answers below this number
+   * @param mayHaveCopies see {@link Call#mayHaveCopies}
    * @param start runs a new call, and completes the promise with its answer
    */
-  Future<Value> call(long callId, String operation, long floor, Consumer<Promise<Value>> start) {
+  Future<Value> call(long callId, String operation, long floor, boolean mayHaveCopies,
+      Consumer<Promise<Value>> start) {
     Promise<Value> mine = Promise.promise();
     synchronized (this) {
       answers.headMap(floor).clear();
@@ -44,7 +48,7 @@ final class OnceCalls {
       answers.put(callId, mine.future());
     }
     mine.future().onFailure(failed -> {
-      if (!(failed instanceof Unknown)) {
+      if (!(failed instanceof Unknown || mayHaveCopies && failed instanceof NoSuchObject)) {
         forget(callId);
       }
     });

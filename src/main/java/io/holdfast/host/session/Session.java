@@ -2,6 +2,7 @@ package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -296,8 +298,8 @@ public final class Session {
   }
 
   /** Runs a call that creates or drops an object. It runs once, however often it is sent. */
-  public Future<Value> once(long callId, String operation, Consumer<Promise<Value>> start) {
-    return onceCalls.call(callId, operation, floor, start);
+  public Future<Value> once(Call call, Consumer<Promise<Value>> start) {
+    return onceCalls.call(call.caller().callId(), call.operation(), floor, call.mayHaveCopies(), start);
   }
 
   /** Whether an object may have something of the session, or has had it. */
@@ -398,6 +400,12 @@ public final class Session {
     List<Future<Boolean>> answers = members.stream().filter(which)
         .map(member -> member.settle(id(), operation, calls)).toList();
     return Future.join(answers).map(all -> answers.stream().anyMatch(Future::result));
+  }
+
+  /** It has not ended after all, and goes on as another instance. Returns false if no member needs one. */
+  boolean passMembersTo(Supplier<Session> again) {
+    members.forEach(member -> again.get().enlist(member));
+    return !members.isEmpty();
   }
 
   /** Tells all members that the session has ended. */

@@ -75,9 +75,9 @@ public final class SessionRegistry {
     return opened.values();
   }
 
-  /** Whether the session has a lease, and has not ended. */
-  boolean has(String id) {
-    return opened.containsKey(id);
+  /** Null unless the session has a lease, and has not ended. */
+  SessionOpened find(String id) {
+    return opened.get(id);
   }
 
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */

@@ -227,7 +227,7 @@ public final class SessionTable implements SessionLedger {
   }
 
   private void detached(Session session, Session.Attachment attachment, long patienceMs) {
-    if (session.detach(attachment, patienceMs, clock, () -> ended(session))) {
+    if (session.detach(attachment, patienceMs, clock, () -> expired(session))) {
       ended(session);
     }
   }
@@ -265,6 +265,32 @@ public final class SessionTable implements SessionLedger {
         : cluster == null ? keepEnd(session.id()) : cluster.end(session));
   }
 
+  /**
+   * Its lease has run out in the term of this host, so no other leader hears of it: this one may have been paused, and
+   * the client may have gone on at the next one long ago.
+   */
+  private void expired(Session session) {
+    registry.ended(session.id());
+    remove(session);
+    keepEnd(session.id()).onComplete(kept -> {
+      if (kept.succeeded() || cluster == null) {
+        session.tellEnd();
+      } else if (session.passMembersTo(() -> adopt(session.id()))) {
+        cluster.enlist(session.id());
+      }
+    });
+  }
+
+  /** At the leader: its client has left this node while that was about to lead, and so had given it up. */
+  public void takeBack(String id) {
+    SessionOpened opened = registry.find(id);
+    if (opened != null && adopt(id).isAdopted()) {
+      Session session = adopt(id);
+      session.known(opened);
+      detached(session, null, opened.leaseMs());
+    }
+  }
+
   /** At the leader: a node, perhaps this one, says that the session has ended. Completes when that is durable. */
   public Future<Void> end(String id, long floor) {
     registry.ended(id);
@@ -282,13 +308,17 @@ public final class SessionTable implements SessionLedger {
 
   /** Its locks are released only when its end is durable. Otherwise it could exist after a restart, and hold them. */
   private Future<Void> forget(Session session, Supplier<Future<Void>> makeDurable) {
+    remove(session);
+    return makeDurable.get().onComplete(done -> session.tellEnd());
+  }
+
+  private void remove(Session session) {
     if (sessions.remove(session.id(), session)) {
       count.decrementAndGet();
       if (!session.client().name().isEmpty()) {
         endedNames.put(session.id(), session.client().name());
       }
     }
-    return makeDurable.get().onComplete(done -> session.tellEnd());
   }
 
   /**
@@ -305,8 +335,8 @@ public final class SessionTable implements SessionLedger {
   public void serve(SessionRegistry ofLog) {
     registry = ofLog;
     for (Session session : sessions.values()) { // an earlier leader may have ended them while it could not say so
-      if (ofLog.hasEnded(session.id())
-          || session.leaseMs() > 0 && session.kept().succeeded() && journal.durable() && !ofLog.has(session.id())) {
+      boolean wasInLog = session.leaseMs() > 0 && session.kept().succeeded() && journal.durable();
+      if (ofLog.hasEnded(session.id()) || wasInLog && ofLog.find(session.id()) == null) {
         endedElsewhere(session);
       }
     }
@@ -347,6 +377,7 @@ public final class SessionTable implements SessionLedger {
         giveAway(session);
       }
     }
+    registry = new SessionRegistry();
   }
 
   /** The session that another node keeps, or will say more of. */
@@ -553,7 +584,7 @@ public final class SessionTable implements SessionLedger {
   @Override
   public void dropped(String session, long callId) {
     Session found = sessions.get(session);
-    if (found != null) {
+    if (found != null && registry.find(session) != null) { // no other is in a snapshot
       registry.dropped(new CallNumber(session, callId), found.floor());
     }
   }

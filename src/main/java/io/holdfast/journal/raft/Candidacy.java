@@ -95,8 +95,8 @@ final class Candidacy {
         hint.compareAndSet(since, null);
       } else if (hint.get() == since) {
         awaitTurn(since, againNs, againNs, turns - 1);
-        if (guard.quietForNs() <= 0 && (yieldedNs == NEVER || System.nanoTime() - yieldedNs > 2 * TURN_NS)) {
-          division.get().ifPresent(Candidacy::stand);
+        if (yieldedNs == NEVER || System.nanoTime() - yieldedNs > 2 * TURN_NS) {
+          division.get().ifPresent(this::stand);
         }
       }
     }, delayNs, TimeUnit.NANOSECONDS);
@@ -109,12 +109,12 @@ final class Candidacy {
   }
 
   /** The public way, {@code startLeaderElection}, skips the preliminary votes, and could depose a leader that works. */
-  private static void stand(RaftServer.Division own) {
+  private void stand(RaftServer.Division own) {
     try {
       Method change = own.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
       change.setAccessible(true);
-      synchronized (own) {
-        if (mayStand(own)) {
+      synchronized (own) { // a request that comes later makes it a follower again, before it is confirmed
+        if (mayStand(own) && guard.quietForNs() <= 0 && (heardNs == NEVER || guard.isOver(heardNs))) {
           change.invoke(own, false);
         }
       }

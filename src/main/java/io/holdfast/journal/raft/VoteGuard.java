@@ -56,6 +56,11 @@ public final class VoteGuard {
     return quietNs - (nanos.getAsLong() - heardNs);
   }
 
+  /** Whether a lease is over that a request of that time may have renewed. Its reply may still wait for the disk. */
+  boolean isOver(long sinceNs) {
+    return nanos.getAsLong() - sinceNs >= quietNs;
+  }
+
   boolean refuses(RequestVoteRequestProto vote) {
     Candidate allowed = next;
     return !vote.getPreVote() && quietForNs() > 0

@@ -19,36 +19,36 @@ class OnceCallsTest {
 
   @Test
   void aRepeatJoinsTheFirstAndGetsItsAnswer() {
-    Future<Value> first = calls.call(1, "create", 1, started::add);
-    Future<Value> repeat = calls.call(1, "create", 1, started::add);
+    Future<Value> first = calls.call(1, "create", 1, false, started::add);
+    Future<Value> repeat = calls.call(1, "create", 1, false, started::add);
     assertThat(started).hasSize(1);
     started.get(0).complete(Value.of(7));
     assertThat(first.result()).isEqualTo(Value.of(7));
     assertThat(repeat.result()).isEqualTo(Value.of(7));
-    assertThat(calls.call(1, "create", 1, started::add).result()).isEqualTo(Value.of(7));
+    assertThat(calls.call(1, "create", 1, false, started::add).result()).isEqualTo(Value.of(7));
   }
 
   @Test
   void whatFailedRunsAgain() {
-    calls.call(1, "create", 1, started::add);
+    calls.call(1, "create", 1, false, started::add);
     started.get(0).fail(new Unavailable("not now"));
-    calls.call(1, "create", 1, started::add);
+    calls.call(1, "create", 1, false, started::add);
     assertThat(started).hasSize(2);
   }
 
   @Test
   void whatMayHaveHadAnEffectDoesNotRunAgain() {
-    calls.call(1, "drop", 1, started::add);
+    calls.call(1, "drop", 1, false, started::add);
     started.get(0).fail(new Unknown("the disk failed"));
-    assertThat(calls.call(1, "drop", 1, started::add).cause()).isInstanceOf(Unknown.class);
+    assertThat(calls.call(1, "drop", 1, false, started::add).cause()).isInstanceOf(Unknown.class);
     assertThat(started).hasSize(1);
   }
 
   @Test
   void belowTheFloorNothingRunsAndNothingIsKept() {
-    calls.call(1, "create", 1, first -> first.complete(Value.none()));
-    calls.call(2, "create", 2, first -> first.complete(Value.none()));
-    assertThatThrownBy(() -> calls.call(1, "create", 2, started::add)).isInstanceOf(BadArguments.class)
+    calls.call(1, "create", 1, false, first -> first.complete(Value.none()));
+    calls.call(2, "create", 2, false, first -> first.complete(Value.none()));
+    assertThatThrownBy(() -> calls.call(1, "create", 2, false, started::add)).isInstanceOf(BadArguments.class)
         .hasMessageContaining("below the floor 2");
     assertThat(started).isEmpty();
   }
@@ -56,12 +56,12 @@ class OnceCallsTest {
   @Test
   void unreadAnswersAreBounded() {
     for (long callId = 1; callId <= OnceCalls.MOST_KEPT; callId++) {
-      calls.call(callId, "create", 1, first -> first.complete(Value.none()));
+      calls.call(callId, "create", 1, false, first -> first.complete(Value.none()));
     }
-    assertThatThrownBy(() -> calls.call(OnceCalls.MOST_KEPT + 1L, "create", 1, started::add))
+    assertThatThrownBy(() -> calls.call(OnceCalls.MOST_KEPT + 1L, "create", 1, false, started::add))
         .isInstanceOf(Unavailable.class)
         .hasMessageContaining("higher floor");
-    calls.call(OnceCalls.MOST_KEPT + 1L, "create", OnceCalls.MOST_KEPT, started::add);
+    calls.call(OnceCalls.MOST_KEPT + 1L, "create", OnceCalls.MOST_KEPT, false, started::add);
     assertThat(started).hasSize(1);
   }
 }
