@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
+import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
@@ -43,6 +44,17 @@ class SessionsAndPlacesScriptsTest {
   }
 
   // ---------------------------------------------------------------- hand-overs
+
+  @Test
+  void aMoveSucceedsThoughTheLogOfTheFormerLeaderHearsOfTheNextTooLate() {
+    script(cluster -> {
+      SimulatedHost next = cluster.follower();
+      cluster.leader().log.missesNextLeader = true;
+      cluster.world.await("the move", cluster.withoutVote().call(Caller.anonymous(), "", "cluster_move",
+          Value.of(next.nodeId)));
+      assertThat(next.role()).isInstanceOf(Role.Leader.class);
+    });
+  }
 
   @Test
   void callsThatWaitGoOnWaitingAtTheNextLeader() {

@@ -31,6 +31,8 @@ final class SimulatedLog implements ReplicatedLog {
   final SimulatedHost host;
   /** The thread that replays, and tells the host when to discard its objects. */
   final SimulatedThread applier;
+  /** Then it reports that a hand-over has failed, though it has worked. */
+  boolean missesNextLeader;
   private final World world;
   private final Consensus consensus;
   private final SimulatedThread elections;
@@ -248,7 +250,9 @@ final class SimulatedLog implements ReplicatedLog {
   public Future<Void> handOver(String voter) {
     return confirmRead().compose(stored -> elections.scheduler().ask(() -> isLeader()
         && consensus.transfer(this, consensus.voters[Integer.parseInt(voter)]) ? Future.<Void>succeededFuture()
-            : Future.<Void>failedFuture(new Unavailable("the voters refused")))).onSuccess(moved -> heartbeat());
+            : Future.<Void>failedFuture(new Unavailable("the voters refused")))).onSuccess(moved -> heartbeat())
+        .compose(moved -> !missesNextLeader ? Future.succeededFuture() : Future.future(late ->
+            elections.scheduler().after(3_000, () -> late.fail(new Unavailable("the voters chose nobody yet")))));
   }
 
   // ---------------------------------------------------------------- the voters, which never change

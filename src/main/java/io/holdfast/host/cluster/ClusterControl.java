@@ -222,9 +222,11 @@ public final class ClusterControl {
       } else if (!next.present()) {
         throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
       }
-      return succession.handOver(next.id()).recover(e -> Future.failedFuture(new Unavailable(
-          "the objects stay where they are: " + e.getMessage()))).compose(voted -> forwarder.ask(SERVES))
-          .map(next.id());
+      // The log of this host may hear of the next leader later than its link, or give up just before that one wins.
+      return succession.handOver(next.id()).transform(voted -> forwarder.ask(SERVES).compose(serves ->
+          voted.succeeded() || next.node().equals(leadership.leader()) ? Future.succeededFuture(next.id())
+              : Future.failedFuture(new Unavailable((leadership.serving() != null ? "the objects stay where they are: "
+                  : "another host has taken the objects: ") + voted.cause().getMessage()))));
     });
   }
 
