@@ -4,12 +4,18 @@ import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -162,6 +168,23 @@ class LeaderChangeScriptsTest {
       cluster.network.heal();
       cluster.world.run(3_000);
       assertThat(cluster.promises.ledger()).containsExactly("first", "second");
+    });
+  }
+
+  /** Clients send the release of a lock again under its number until it has run. */
+  @Test
+  void aRepeatThatComesAfterItsDeadlineMayBeSentAgain() {
+    script(cluster -> {
+      SimulatedHost leader = cluster.leader();
+      SimulatedClient client = cluster.client(cluster.follower(), LEASE_MS);
+      cluster.world.await("a first call", client.call(Ledger.NAME, "add", Value.of("first")));
+      cluster.world.await("another connection", client.connect(leader));
+      Caller caller = new Caller(client.session(), "", 2, 2);
+      PromisedCall late = new PromisedCall(new CallData(CallTarget.of(Ledger.NAME), "add",
+          Arguments.positional(Value.of("again")), caller, cluster.world.nowMs(), null, null));
+      leader.entrance.execute(() -> leader.host().router().call(late));
+      assertThat(cluster.world.failureOf(late.answer())).isInstanceOf(HoldfastException.Timeout.class);
+      cluster.world.await("the same call", leader.call(caller, Ledger.NAME, "add", Value.of("again")));
     });
   }
 
