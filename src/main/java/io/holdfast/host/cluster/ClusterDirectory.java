@@ -206,9 +206,9 @@ public final class ClusterDirectory implements Directory {
   }
 
   private void look() {
-    peers.look();
     voters.look();
     lookWhoIsOldest();
+    peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
     if (role() instanceof Role.Follower follower && follower.leader() != null
         && peers.looks() % Peers.LOOKS_TO_REFRESH == 0) {
       followerSessions.refresh(follower.leader());
@@ -234,6 +234,7 @@ public final class ClusterDirectory implements Directory {
     if (hadObjects) {
       succession.remind();
     }
+    lookWhoIsOldest();
   }
 
   @Override
