@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Arguments;
@@ -140,6 +141,26 @@ class LeaderChangeScriptsTest {
       cluster.world.run(2_000);
       client.cancel();
       assertThat(cluster.world.failureOf(added)).isInstanceOf(Unknown.class);
+    });
+  }
+
+  @Test
+  void aCallThatMayHaveRunIsNotSaidToBeCancelledByALeaderThatStillTakesOver() {
+    script(cluster -> {
+      SimulatedHost first = cluster.leader();
+      SimulatedHost next = cluster.follower();
+      SimulatedClient client = cluster.client(cluster.withoutVote(), LEASE_MS);
+      cluster.consensus.holdEntries(true);
+      Future<Value> added = client.call(Ledger.NAME, "add", Value.of("stored"));
+      cluster.world.until("its entry is on its way", 1_000, cluster.consensus::hasEntryOnItsWay);
+      first.pause(true);
+      cluster.consensus.elect(next.log, true);
+      cluster.world.until("it takes over", 1_000, () -> next.role() instanceof Role.TakingOver);
+      cluster.world.run(40);
+      client.cancel();
+      cluster.consensus.holdEntries(false);
+      Throwable failure = cluster.world.failureOf(added);
+      assertThat(failure == null || failure instanceof Unknown).as("it failed with %s", failure).isTrue();
     });
   }
 

@@ -332,9 +332,7 @@ final class Forwarder {
 
     void giveUp() {
       String why = whyNoLeader.get();
-      if (call instanceof NodeCall remote && leadership.role() instanceof Role.Stopped) {
-        remote.moved(false);
-      } else if (clock.nowMs() > call.deadlineMs()) {
+      if (clock.nowMs() > call.deadlineMs()) {
         fail(new Timeout("the deadline of " + call + " passed while it waited for a host that owns the object"), why);
       } else {
         fail(new Unavailable(call + " did not run: " + why), why);
@@ -342,8 +340,12 @@ final class Forwarder {
     }
 
     private void fail(HoldfastException ifItDidNotRun, String why) {
-      call.fail(!mayHaveRun ? ifItDidNotRun : new Unknown(call + " may have run: its host was lost, and " + why
-          + ". Look at the object before you call again"));
+      if (call instanceof NodeCall remote) { // only its own node knows whether an earlier leader may have run it
+        remote.moved(false);
+      } else {
+        call.fail(!mayHaveRun ? ifItDidNotRun : new Unknown(call + " may have run: its host was lost, and " + why
+            + ". Look at the object before you call again"));
+      }
     }
   }
 }
