@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -103,7 +104,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @ApiStatus.Internal
   @Override
   public Future<Void> start(Replica restored) {
-    return JournalThreads.call(worker, () -> {
+    return JournalThreads.<Void>call(worker, () -> {
       replica = restored;
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
       prepareFiles(disk.files());
@@ -115,6 +116,11 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
         repair.tryAgain();
       });
       return null;
+    }).recover(e -> {
+      Throwable why = e instanceof CompletionException ? e.getCause() : e; // Ratis starts its log on another thread
+      return Future.failedFuture(!(why instanceof IOException) ? e : new BadJournal("the journal in "
+          + disk.options().getDirectory() + " did not start: " + why.getMessage() + "; check that its disk works and "
+          + "has room, and start the host again", why));
     });
   }
 

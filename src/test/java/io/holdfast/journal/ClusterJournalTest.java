@@ -15,8 +15,8 @@ import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.raft.HandOver;
-import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.raft.VoterSettings;
+import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
@@ -39,6 +39,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -248,6 +249,20 @@ class ClusterJournalTest {
     await(other.journal.close(), "the end of the other copy");
     say(1); // which takes two voters
     awaitCopy(small);
+  }
+
+  @Test
+  void aVoterThatCannotStartOnAFullDiskSaysWhatToDo() throws Exception {
+    Voter small = new Voter(smallDisk());
+    start(1);
+    voters.remove(small);
+    await(small.journal.close(), "the end of the voter");
+    try (Stream<Path> files = Files.walk(small.disk)) { // Ratis deletes it when the process ends
+      Files.delete(files.filter(file -> file.endsWith("in_use.lock")).findFirst().orElseThrow());
+    }
+    fill(small.disk);
+    assertThatThrownBy(() -> new Voter(small.disk)).cause().cause().isInstanceOf(BadJournal.class)
+        .hasMessageContaining("No space left").hasMessageContaining("start the host again");
   }
 
   /** A voter that catches up gets many entries in one request, and Ratis forgets those before the one that fails. */
