@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 public final class RandomRun {
   private static final int FAULTS = 3;
   private static final long[] LEASES_MS = {60_000, 60_000, 2_000, 0, 0, SimulatedClient.WITHOUT_SESSION};
-  private static final List<Integer> THOUGHTS_MS = List.of(10, 500);
   /** After a call that took long, so that a late copy of it meets no later call that says that it was answered. */
   private static final int REST_MS = 4_000;
   private static final int READ_EVERY_MS = 200;
@@ -100,7 +99,7 @@ public final class RandomRun {
       long beganMs = world.nowMs();
       Future<?> answer = call(client, "id" + ++calls).onComplete(done -> next(client,
           world.nowMs() - beganMs > 1_000 && world.random.nextBoolean() ? REST_MS
-              : world.random.nextInt(world.any(THOUGHTS_MS))));
+              : world.random.nextInt(world.random.nextBoolean() ? 10 : Math.max(700, longestFaultMs / 3))));
       world.after(world.random.nextInt(patienceMs), () -> {
         if (!answer.isComplete() && client.hasLease()) {
           client.connectAnywhere();
