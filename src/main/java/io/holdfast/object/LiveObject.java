@@ -144,6 +144,16 @@ final class LiveObject {
     }
   }
 
+  /**
+   * The same because the journal has not kept its last change. That is no loss of this object: the journal reports its
+   * own failure, and at a leader that steps down it is the normal end.
+   */
+  void breakWithJournal(String why) {
+    if (whyEnded == null) {
+      breakOff.accept(broken(why));
+    }
+  }
+
   /** The same because changing the state failed: it is not what the facts say. @return what every call fails with */
   HoldfastException breakBecause(String what, Throwable defect) {
     if (whyEnded == null) {

@@ -75,7 +75,7 @@ final class TurnAnswers {
     String why = (wrote ? "the journal did not keep the last change of '"
         : "the journal could not confirm the state of '") + live.name + "': " + cause.getMessage();
     if (wrote) { // the state is not what callers may rely on
-      live.breakBecause(why);
+      live.breakWithJournal(why);
     }
     for (AnsweredCall answer : refused) {
       if (answer.failure != null && answer.failure == live.whyEnded() && !(answer.failure instanceof ObjectGone)) {

@@ -296,6 +296,14 @@ class LeaderChangeScriptsTest {
   }
 
   @Test
+  void aLeaderThatIsDeposedAmidAChangeDoesNotAdviseToDropTheObject() {
+    assertThat(SimulatedCluster.run(Seeds.of(1), cluster -> {
+      SimulatedClient client = cluster.client(cluster.leader(), LEASE_MS);
+      amidItsEntry(cluster, cluster.follower(), () -> client.call(Ledger.NAME, "add", Value.of("once")));
+    })).noneMatch(line -> line.contains("broken"));
+  }
+
+  @Test
   void theLogSaysHowLongEachPhaseOfAFailoverTook() {
     assertThat(SimulatedCluster.run(Seeds.of(1), cluster -> {
       cluster.leader().kill();
