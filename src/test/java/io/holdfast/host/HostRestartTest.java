@@ -15,6 +15,7 @@ import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -36,7 +37,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -500,9 +499,8 @@ class HostRestartTest {
   }
 
   private Set<Path> snapshots() {
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
-          .collect(Collectors.toSet());
+    try {
+      return Set.copyOf(new LogFiles(directory).snapshots());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

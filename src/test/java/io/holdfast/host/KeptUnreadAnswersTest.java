@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -11,10 +12,8 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,8 +30,8 @@ class KeptUnreadAnswersTest {
   }
 
   private boolean hasSnapshot() {
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"));
+    try {
+      return new LogFiles(directory).snapshot() != null;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
