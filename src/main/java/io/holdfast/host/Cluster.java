@@ -102,7 +102,8 @@ public final class Cluster {
   /** Vert.x 5.2 tells the sender that a message for a lost node was not written, and then throws by mistake. */
   private static void unhandled(Throwable e) {
     if ("Promise already completed".equals(e.getMessage()) && Stream.of(e.getStackTrace()).anyMatch(frame ->
-        frame.getClassName().endsWith(".OutboundConnection") || frame.getMethodName().equals("operationComplete"))) {
+        frame.getClassName().endsWith(".OutboundConnection") || frame.getClassName().endsWith(".VertxConnection")
+            || frame.getMethodName().equals("operationComplete"))) {
       log.debug("a message for a lost node was not written", e);
     } else {
       log.error("Unhandled exception", e);
