@@ -47,6 +47,16 @@ class TypedOptionsTest {
   }
 
   @Test
+  void aJobOfAGroupWaitsForTheOneBeforeIt() {
+    SharedQueue<String> jobs = SharedObjects.connect(vertx).await().queue("jobs", String.class);
+    jobs.putInGroup("first of Ann", "ann").await();
+    jobs.putInGroup("second of Ann", "ann").await();
+    jobs.putInGroup("first of Bob", "bob").await();
+    assertThat(jobs.lease(Duration.ofMinutes(1), Wait.none()).await().item()).isEqualTo("first of Ann");
+    assertThat(jobs.lease(Duration.ofMinutes(1), Wait.none()).await().item()).isEqualTo("first of Bob");
+  }
+
+  @Test
   void optionsChangeInPlaceAndAnObjectIsFoundWithoutThem() {
     SharedObjects objects = SharedObjects.connect(vertx).await();
     objects.limiter("mails", 1, Duration.ofHours(1)).acquire().await();
