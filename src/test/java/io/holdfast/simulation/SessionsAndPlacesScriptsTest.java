@@ -10,13 +10,17 @@ import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -288,6 +292,22 @@ class SessionsAndPlacesScriptsTest {
       cluster.world.run(5_000);
     });
     assertThat(transcript).noneMatch(line -> line.contains("has left the cluster"));
+  }
+
+  @Test
+  void callsThatWaitForALeaderAreBounded() {
+    SimulatedCluster.run(Seeds.of(1), cluster -> {
+      SimulatedHost at = cluster.follower();
+      cluster.consensus.holdElections(true);
+      cluster.leader().kill();
+      cluster.world.until("it knows no leader", 10_000, () -> at.role().equals(new Role.Follower(null)));
+      List<PromisedCall> reads = Stream.generate(() -> new PromisedCall(CallTarget.of(Ledger.NAME), "size",
+          Arguments.positional(), Caller.anonymous())).limit(100_001).toList();
+      at.core.execute(() -> reads.forEach(at.host().router()::call));
+      assertThat(cluster.world.failureOf(reads.get(100_000).answer())).isInstanceOf(Unavailable.class)
+          .hasMessageContaining("100000 calls of this node wait");
+      assertThat(reads.stream().filter(PromisedCall::isAnswered).count()).isEqualTo(1);
+    });
   }
 
   @Test

@@ -310,16 +310,16 @@ final class SimulatedLog implements ReplicatedLog {
 
   @Override
   public Future<Void> begin(String cluster, List<String> voters) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
   }
 
   @Override
   public Future<Void> setVoters(List<String> voters) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
   }
 
   @Override
   public Future<Void> leave() {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
   }
 }

@@ -44,6 +44,8 @@ final class Forwarder {
   /** How long a call waits for the next leader, unless its deadline is earlier. */
   private static final long LONGEST_WAIT_MS = 30_000;
   private static final long RETRY_MS = 50;
+  /** One more is refused, unless it may have run or is a {@link Question}. */
+  private static final int MOST_WAITING = 100_000;
 
   private final Leadership leadership;
   private final NodeLink link;
@@ -166,15 +168,15 @@ final class Forwarder {
 
   /** Sends the calls on that wait, or ends those that cannot wait any longer. */
   void retry() {
-    isSendingOn = true;
-    for (Trip trip : inOrderOfTheirCallers()) {
-      if (trip.isOver()) {
-        trip.leave(trip::giveUp);
-      } else if (leadership.leader() != null) {
-        trip.leave(trip::begin);
+    waiting.stream().filter(Trip::isOver).toList().forEach(trip -> trip.leave(trip::giveUp));
+    if (leadership.leader() != null) {
+      isSendingOn = true;
+      try {
+        inOrderOfTheirCallers().forEach(trip -> trip.leave(trip::begin));
+      } finally {
+        isSendingOn = false;
       }
     }
-    isSendingOn = false;
   }
 
   /** Calls come back in any order. Those of one session take each other's places, so that their numbers ascend. */
@@ -311,6 +313,10 @@ final class Forwarder {
       if (isOver()) {
         leave(this::giveUp);
         return;
+      } else if (waiting.size() > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
+        leave(() -> call.fail(new Unavailable(call + " did not run: " + MOST_WAITING + " calls of this node wait for "
+            + "a host that owns the objects, the limit; try again later")));
+        return;
       }
       planRetry(weight > 0 && !hasFailed && leadership.leader() != null);
       call.onCancel(() -> clock.run(() -> leave(() ->
@@ -321,8 +327,11 @@ final class Forwarder {
     void leave(Runnable next) {
       if (waiting.remove(this)) {
         int before = weight;
-        next.run();
-        ahead.addAndGet(-before);
+        try {
+          next.run();
+        } finally { // else one defect would have all later calls queue up
+          ahead.addAndGet(-before);
+        }
       }
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host.hazelcast;
 
 import com.hazelcast.config.Config;
+import io.holdfast.host.link.BusTransport;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -23,7 +24,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class NodeDiscovery extends HazelcastClusterManager {
   /** Beyond so many, the first nodes are forgotten that are no members any more. */
   public static final int MOST_NODES = 1_000;
-  private static final String LINK = "holdfast.host.";
+  private static final String LINK = BusTransport.ADDRESS_PREFIX;
 
   private final int mostNodes;
   private final Runnable joined;

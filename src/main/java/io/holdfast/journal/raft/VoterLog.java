@@ -34,8 +34,6 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows the log of a cluster: replays what other owners have written, and says when this host owns the log. A host
@@ -46,8 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class VoterLog extends BaseStateMachine implements StateMachineStorage {
-  private static final Logger log = LoggerFactory.getLogger(VoterLog.class);
-
   private interface Reading {
     void run() throws IOException;
   }
