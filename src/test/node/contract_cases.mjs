@@ -92,7 +92,7 @@ class CaseRun {
       await this.#require(step, this.#started.get(step.await));
     } else if (step.waiting) {
       for (const call of [step.waiting].flat()) await this.#requireWaiting(call);
-    } else if (step.parked) {
+    } else if ('parked' in step) {
       await this.#until({ result: { $has: { waiting: step.parked } } },
         () => this.#send('me', this.#name(step.on ?? 'it'), 'describe', []));
     } else if (step.cancel) {
