@@ -27,6 +27,7 @@ final class VoterClient {
   private final AtomicReference<VoterConnection> idle = new AtomicReference<>();
   private final Set<VoterConnection> inUse = ConcurrentHashMap.newKeySet();
   private volatile Runnable whenBusy = () -> { };
+  private volatile boolean closed;
 
   /** @param address where the voter listens now; gives null if that is not known */
   VoterClient(Supplier<InetSocketAddress> address, SSLContext tls, LongSupplier nanos) {
@@ -70,12 +71,11 @@ final class VoterClient {
   }
 
   private VoterFrame exchange(VoterConnection connection, FrameKind kind, byte[] request) throws IOException {
-    connection.progress();
-    inUse.add(connection);
     VoterFrame reply;
     try {
+      use(connection);
       connection.write(kind, request);
-      for (reply = connection.read(); reply.kind() == FrameKind.BUSY; reply = connection.read()) {
+      for (reply = connection.readReply(); reply.kind() == FrameKind.BUSY; reply = connection.readReply()) {
         whenBusy.run();
       }
     } catch (IOException e) {
@@ -94,8 +94,8 @@ final class VoterClient {
       throw new IOException("it is not in the cluster now");
     }
     VoterConnection connection = new VoterConnection(SocketChannel.open(), nanos);
-    inUse.add(connection);
     try {
+      use(connection);
       connection.connect(now, LONGEST_CONNECT_MS);
       connection.shakeHands(tls, true);
       return connection;
@@ -107,11 +107,23 @@ final class VoterClient {
     }
   }
 
+  /** In this order, either {@link #close} finds the connection, or this finds that it has run. */
+  private void use(VoterConnection connection) throws IOException {
+    connection.beginRequest();
+    inUse.add(connection);
+    if (closed) {
+      throw new IOException("this voter has stopped");
+    }
+  }
+
   /** @param connection null for none */
   private void keep(VoterConnection connection) {
     VoterConnection before = idle.getAndSet(connection);
     if (before != null) {
       before.close();
+    }
+    if (closed && connection != null) {
+      connection.close();
     }
   }
 
@@ -124,13 +136,20 @@ final class VoterClient {
     }
   }
 
+  /** For how long the oldest request has been under way; 0 if there is none. */
+  long waitingMs() {
+    return inUse.stream().filter(VoterConnection::isTrusted).mapToLong(VoterConnection::requestMs).max().orElse(0);
+  }
+
   /** Fails the requests that make no progress. A socket has no timeout for writing. */
   void endSilent() {
     inUse.stream().filter(each -> each.silentMs() > (each.isTrusted() ? LONGEST_SILENCE_MS : LONGEST_HANDSHAKE_MS))
         .forEach(VoterConnection::close);
   }
 
+  /** Fails all requests, also later ones. */
   void close() {
+    closed = true;
     inUse.forEach(VoterConnection::close);
     keep(null);
   }

@@ -20,13 +20,14 @@ final class VoterConnection {
   static final int LONGEST_BYTES = 64 << 20;
   /** A TLS record. Each counts as progress, so a long frame may take its time. */
   private static final int PIECE_BYTES = 16 << 10;
+  static final long BUSY_EVERY_MS = 100;
 
   /** What a frame is. Its position here is its byte on the wire: add new ones at the end. */
   enum FrameKind {
     VOTE, ENTRIES, SNAPSHOT, ELECTION, REPLY,
     /** In place of a reply, with the reason as text. */
     FAILURE,
-    /** Before a reply that takes long, because the disk is slow: the voter lives. */
+    /** Before a reply that takes long, because the disk or the link is slow: the voter lives. */
     BUSY
   }
 
@@ -38,6 +39,7 @@ final class VoterConnection {
   private volatile DataInputStream in; // null before the handshake
   private DataOutputStream out;
   private volatile long progressNs;
+  private volatile long requestNs;
 
   VoterConnection(SocketChannel channel, LongSupplier nanos) {
     this.channel = channel;
@@ -78,7 +80,16 @@ final class VoterConnection {
     out.flush();
   }
 
-  VoterFrame read() throws IOException {
+  VoterFrame readReply() throws IOException {
+    return read(false);
+  }
+
+  /** Says meanwhile that the request is arriving. Its sender sees no progress once its buffers have all of it. */
+  VoterFrame readRequest() throws IOException {
+    return read(true);
+  }
+
+  private VoterFrame read(boolean saysBusy) throws IOException {
     int kind = in.readUnsignedByte();
     int length = in.readInt();
     if (kind >= FrameKind.values().length || length < 0 || length > LONGEST_BYTES) {
@@ -86,14 +97,28 @@ final class VoterConnection {
     }
     byte[] body = new byte[length];
     progress();
+    long saidNs = progressNs;
     for (int at = 0; at < length; at += PIECE_BYTES) {
+      if (saysBusy && progressNs - saidNs >= BUSY_EVERY_MS * 1_000_000) {
+        write(FrameKind.BUSY, new byte[0]);
+        saidNs = progressNs;
+      }
       in.readFully(body, at, Math.min(PIECE_BYTES, length - at));
       progress();
     }
     return new VoterFrame(FrameKind.values()[kind], body);
   }
 
-  void progress() {
+  void beginRequest() {
+    progress();
+    requestNs = progressNs;
+  }
+
+  long requestMs() {
+    return (nanos.getAsLong() - requestNs) / 1_000_000;
+  }
+
+  private void progress() {
     progressNs = nanos.getAsLong();
   }
 

@@ -25,12 +25,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** Answers the requests of other voters. Each connection has a thread, and one request at a time. */
 final class VoterListener {
-  /** Each other voter needs two at most. Beyond this, a new connection displaces a stranger, or the most silent. */
+  /** Each other voter needs three at most. Beyond this, a new connection displaces a stranger, or the most silent. */
   static final int MOST_CONNECTIONS = 64;
-  private static final long BUSY_EVERY_MS = 100;
   private static final long ACCEPT_AGAIN_NS = 100_000_000;
 
-  /** Gives a request to Ratis. */
+  /** Gives a request to Ratis. While this blocks, nothing tells the sender that this voter lives. */
   interface Responder {
     CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException;
   }
@@ -92,7 +91,7 @@ final class VoterListener {
     try {
       connection.shakeHands(tls, false);
       while (socket.isOpen()) {
-        VoterFrame request = connection.read();
+        VoterFrame request = connection.readRequest();
         last = request.kind();
         answer(connection, request);
       }
@@ -116,7 +115,8 @@ final class VoterListener {
     }
     while (true) {
       try {
-        connection.write(FrameKind.REPLY, reply.get(BUSY_EVERY_MS, TimeUnit.MILLISECONDS).toByteArray());
+        connection.write(FrameKind.REPLY,
+            reply.get(VoterConnection.BUSY_EVERY_MS, TimeUnit.MILLISECONDS).toByteArray());
         return;
       } catch (ExecutionException e) {
         connection.write(FrameKind.FAILURE, String.valueOf(e.getCause()).getBytes(StandardCharsets.UTF_8));

@@ -5,7 +5,6 @@ import io.holdfast.journal.raft.VoterConnection.VoterFrame;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Collections;
@@ -45,6 +44,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -68,16 +68,30 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     }
   }
 
+  /** The connections to one other voter. */
+  private record OtherVoter(VoterClient requests, VoterClient besides, Heartbeats heartbeats) {
+    void endSilent() {
+      requests.endSilent();
+      besides.endSilent();
+    }
+
+    void close() {
+      requests.close();
+      besides.close();
+    }
+  }
+
   private final InetSocketAddress address;
   private final SSLContext tls;
   private final VoteGuard guard;
   private final Function<String, InetSocketAddress> addresses;
-  private final Map<String, VoterClient> clients = new ConcurrentHashMap<>(); // by the id of the voter
+  private final Map<String, OtherVoter> others = new ConcurrentHashMap<>(); // by their ids
   private final ScheduledExecutorService watchdog =
       Executors.newSingleThreadScheduledExecutor(JournalThreads.named("voter-watchdog"));
   private final Candidacy candidacy;
   private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
+  private volatile boolean closed;
 
   /**
    * @param address where this voter listens; with port 0 at any free one
@@ -124,18 +138,23 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     return this;
   }
 
-  /** No heartbeat leaves while an entry is unanswered. Slow disks must not make the owner think that it is alone. */
+  /** Slow disks and links must not make the owner think that it is alone, or the others that it is gone. */
   @Override
   public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-    client(follower.getId().toString()).whenBusy(follower::updateLastRpcResponseTime);
-    return LogAppender.newLogAppenderDefault(division, leader, follower);
+    LogAppender appender = LogAppender.newLogAppenderDefault(division, leader, follower);
+    OtherVoter other = other(follower.getId().toString());
+    other.requests().whenBusy(follower::updateLastRpcResponseTime);
+    other.heartbeats().accompany(appender);
+    return appender;
   }
 
   @Override
   public void start() throws IOException {
     listener = new VoterListener(address, tls, System::nanoTime, this::answer, this::closed);
-    watchdog.scheduleWithFixedDelay(() -> clients.values().forEach(VoterClient::endSilent), WATCH_EVERY_MS,
+    watchdog.scheduleWithFixedDelay(() -> others.values().forEach(OtherVoter::endSilent), WATCH_EVERY_MS,
         WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
+    watchdog.scheduleWithFixedDelay(() -> others.values().forEach(other -> other.heartbeats().tick()),
+        Heartbeats.EVERY_MS, Heartbeats.EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -145,8 +164,9 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void close() throws IOException {
+    closed = true;
     watchdog.shutdownNow();
-    clients.values().forEach(VoterClient::close);
+    others.values().forEach(OtherVoter::close);
     if (listener != null) {
       listener.close();
     }
@@ -186,16 +206,24 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     if (addresses.apply(voter) == null) {
       throw new IOException("the voter " + voter + " is not in the cluster now");
     }
-    return client(voter).ask(kind, request.toByteArray());
+    return other(voter).requests().ask(kind, request.toByteArray());
   }
 
-  private VoterClient client(String voter) {
-    return clients.computeIfAbsent(voter, id -> new VoterClient(() -> addresses.apply(id), tls, System::nanoTime));
+  private OtherVoter other(String voter) {
+    OtherVoter other = others.computeIfAbsent(voter, id -> {
+      VoterClient requests = new VoterClient(() -> addresses.apply(id), tls, System::nanoTime);
+      VoterClient besides = new VoterClient(() -> addresses.apply(id), tls, System::nanoTime);
+      return new OtherVoter(requests, besides, new Heartbeats(requests, besides));
+    });
+    if (closed) { // perhaps after close() has looked
+      other.close();
+    }
+    return other;
   }
 
   /** The voter has come, perhaps at another port. Returns at once. */
   public void connectAhead(String voter) {
-    JournalThreads.named("voter-connect").newThread(client(voter)::connectAhead).start();
+    JournalThreads.named("voter-connect").newThread(other(voter).requests()::connectAhead).start();
   }
 
   @Override
@@ -232,26 +260,18 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       case VOTE -> {
         RequestVoteRequestProto vote = RequestVoteRequestProto.parseFrom(request.body());
         addressee(vote.getServerRequest());
-        if (guard.refuses(vote)) {
-          throw new IOException("there may be an owner");
-        }
-        RequestVoteReplyProto reply = server.requestVote(vote);
-        if (reply.getServerReply().getSuccess()) {
-          candidacy.granted(vote.getPreVote());
-        }
-        return CompletableFuture.completedFuture(reply);
+        return aside("voter-vote", () -> vote(vote));
       }
       case ELECTION -> {
         StartLeaderElectionRequestProto election = StartLeaderElectionRequestProto.parseFrom(request.body());
         addressee(election.getServerRequest());
-        return CompletableFuture.completedFuture(server.startLeaderElection(election));
+        return aside("voter-election", () -> server.startLeaderElection(election));
       }
       case SNAPSHOT -> {
         InstallSnapshotRequestProto part = InstallSnapshotRequestProto.parseFrom(request.body());
         addressee(part.getServerRequest());
         candidacy.heard();
-        return CompletableFuture.supplyAsync(() -> install(part),
-            task -> JournalThreads.named("voter-snapshot").newThread(task).start());
+        return aside("voter-snapshot", () -> server.installSnapshot(part));
       }
       default -> throw new IOException(request.kind() + " is no request");
     }
@@ -267,12 +287,28 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     }
   }
 
-  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part) {
-    try {
-      return server.installSnapshot(part);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private RequestVoteReplyProto vote(RequestVoteRequestProto vote) throws IOException {
+    if (guard.refuses(vote)) {
+      throw new IOException("there may be an owner");
     }
+    RequestVoteReplyProto reply = server.requestVote(vote);
+    if (reply.getServerReply().getSuccess()) {
+      candidacy.granted(vote.getPreVote());
+    }
+    return reply;
+  }
+
+  /** Waits for the disk on another thread, so that the thread of the connection can say that this voter lives. */
+  private static CompletableFuture<MessageLite> aside(String thread, CheckedSupplier<MessageLite, IOException> work) {
+    CompletableFuture<MessageLite> reply = new CompletableFuture<>();
+    JournalThreads.named(thread).newThread(() -> {
+      try {
+        reply.complete(work.get());
+      } catch (Throwable e) { // the sender would wait for ever
+        reply.completeExceptionally(e);
+      }
+    }).start();
+    return reply;
   }
 
   /** This voter may have got the port that another one had before; its reply must not count twice. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -49,6 +50,8 @@ class RatisBehaviourTest {
   private final ClientId client = ClientId.randomId();
   private final ScheduledExecutorService watching = Executors.newSingleThreadScheduledExecutor();
   private final List<Voter> voters = new ArrayList<>();
+  private final List<SlowLink> links = new ArrayList<>();
+  private long bytesPerSecond; // 0 for no limit
   private long calls;
 
   @TempDir
@@ -72,8 +75,12 @@ class RatisBehaviourTest {
           other -> silent || other.equals(cannotReach) ? null : VoterAddresses.of(other));
       server = VoterSettings.voter(id, directory.resolve(id), transport, any -> new State());
       server.start();
-      VoterAddresses.set(id, new InetSocketAddress("127.0.0.1", server.getServerRpc().getInetSocketAddress()
-          .getPort()));
+      InetSocketAddress address = new InetSocketAddress("127.0.0.1", transport.getInetSocketAddress().getPort());
+      if (bytesPerSecond > 0) {
+        links.add(new SlowLink(address, bytesPerSecond));
+        address = links.get(links.size() - 1).address();
+      }
+      VoterAddresses.set(id, address);
     }
 
     private final class State extends BaseStateMachine {
@@ -128,6 +135,9 @@ class RatisBehaviourTest {
       CacheEviction.stop(voter.server);
       voter.server.close();
     }
+    for (SlowLink link : links) {
+      link.close();
+    }
   }
 
   private void await(String what, BooleanSupplier condition) throws Exception {
@@ -158,11 +168,15 @@ class RatisBehaviourTest {
     return voters.stream().filter(voter -> voter != one).toList();
   }
 
-  private synchronized CompletableFuture<RaftClientReply> write(Voter leader) {
+  private CompletableFuture<RaftClientReply> write(Voter leader) {
+    return write(leader, "an entry");
+  }
+
+  private synchronized CompletableFuture<RaftClientReply> write(Voter leader, String entry) {
     try {
       return ((RaftClientAsynchronousProtocol) leader.division()).submitClientRequestAsync(RaftClientRequest
           .newBuilder().setClientId(client).setServerId(leader.server.getId()).setGroupId(group).setCallId(++calls)
-          .setType(RaftClientRequest.writeRequestType()).setMessage(Message.valueOf("an entry")).build());
+          .setType(RaftClientRequest.writeRequestType()).setMessage(Message.valueOf(entry)).build());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -191,6 +205,42 @@ class RatisBehaviourTest {
     assertThat(leader.leads()).isFalse();
     voters.forEach(voter -> voter.silent = false);
     assertThat(await("an entry of the next leader", write(leader())).isSuccess()).isTrue();
+  }
+
+  /** The entry travels for 5 s: longer than two election timeouts, and than a request may be silent. */
+  @LongTest
+  @StartsCluster(electionTimeoutMs = 1_500)
+  @Test
+  void aLeaderStaysWhileAnEntryTravelsOverASlowLink() throws Exception {
+    bytesPerSecond = 200_000;
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    long term = leader.term();
+    RaftClientReply reply = await("the entry", write(leader, "x".repeat(1_000_000)));
+    assertThat(reply.getException()).isNull();
+    assertThat(voters).allMatch(voter -> voter.term() == term);
+  }
+
+  @LongTest
+  @Test
+  void aVoteThatWaitsForTheDiskKeepsItsConnection() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    List<Voter> followers = others(leader());
+    Voter asked = followers.get(0);
+    byte[] vote = RequestVoteRequestProto.newBuilder().setPreVote(true).setServerRequest(RaftRpcRequestProto
+        .newBuilder().setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group))
+        .setRequestorId(followers.get(1).server.getId().toByteString())
+        .setReplyId(asked.server.getId().toByteString())).build().toByteArray();
+    VoterClient asking = new VoterClient(() -> VoterAddresses.of(asked.id), IDENTITY.sslContext(), System::nanoTime);
+    CompletableFuture<Void> busy = new CompletableFuture<>();
+    asking.whenBusy(() -> busy.complete(null));
+    Future<byte[]> reply;
+    synchronized (asked.division()) { // as Ratis does while it writes a vote to the disk
+      reply = watching.submit(() -> asking.ask(VoterConnection.FrameKind.VOTE, vote));
+      await("a sign of life", busy);
+    }
+    assertThat(reply.get(DEADLINE_S, TimeUnit.SECONDS)).isNotEmpty();
+    asking.close();
   }
 
   @LongTest

@@ -148,6 +148,19 @@ class VoterConnectionTest {
   }
 
   @Test
+  void aVoteThatIsEndedByClosingIsNotSentAgain() throws IOException {
+    assertEchoes(1);
+    disk = () -> {
+      disk = () -> CompletableFuture.completedFuture(null);
+      return new CompletableFuture<>();
+    };
+    client.whenBusy(client::close);
+    assertThatThrownBy(() -> client.ask(FrameKind.VOTE, new byte[1])).hasMessageContaining("this voter has stopped");
+    assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("this voter has stopped");
+    assertThat(requests).hasValue(2);
+  }
+
+  @Test
   void aFailureReachesTheSender() {
     disk = () -> CompletableFuture.failedFuture(new IOException("no space left"));
     assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("no space left");

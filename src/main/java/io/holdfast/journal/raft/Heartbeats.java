@@ -1,0 +1,81 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.raft.VoterConnection.FrameKind;
+import io.holdfast.journal.write.JournalThreads;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Sends heartbeats to one follower on a second connection, while a long request occupies the first. Ratis sends its own
+ * only between requests, so over a slow link both sides would take each other for dead. They are ordinary requests
+ * without entries, which voters of all versions answer.
+ */
+final class Heartbeats {
+  /** Ratis's last heartbeat may be half an election timeout old when a request begins. */
+  static final long EVERY_MS = 100;
+  private static final long LONG_REQUEST_MS = 50;
+
+  private final VoterClient first;
+  private final VoterClient second;
+  private final AtomicBoolean underWay = new AtomicBoolean();
+  private volatile LogAppender appender; // of the latest term in which this voter has led; null before
+  private LogAppender connectedFor; // belongs to the thread that ticks
+
+  Heartbeats(VoterClient first, VoterClient second) {
+    this.first = first;
+    this.second = second;
+  }
+
+  /** This voter leads, and sends its entries to the follower with that appender. */
+  void accompany(LogAppender next) {
+    appender = next;
+  }
+
+  /** Call this every {@value #EVERY_MS} ms, on one thread. Never waits. */
+  void tick() {
+    LogAppender now = appender;
+    if (now == null || !now.isRunning()) {
+      return;
+    }
+    if (connectedFor != now) { // a handshake takes too long when the link is full already
+      connectedFor = now;
+      begin(second::connectAhead);
+    } else if (first.waitingMs() >= LONG_REQUEST_MS) {
+      begin(() -> send(now));
+    }
+  }
+
+  private void begin(Runnable task) {
+    if (underWay.compareAndSet(false, true)) {
+      JournalThreads.named("voter-heartbeat").newThread(() -> {
+        try {
+          task.run();
+        } finally {
+          underWay.set(false);
+        }
+      }).start();
+    }
+  }
+
+  /** It names no previous entry and commits nothing, so it may overtake any request, or come late. */
+  private void send(LogAppender to) {
+    byte[] heartbeat = to.getLeaderState()
+        .newAppendEntriesRequestProto(to.getFollower(), List.of(), null, CallId.getAndIncrement())
+        .toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build().toByteArray();
+    try {
+      AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(second.ask(FrameKind.ENTRIES, heartbeat));
+      if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
+        to.onFollowerTerm(reply.getTerm());
+      } else {
+        to.getFollower().updateLastRpcResponseTime();
+      }
+    } catch (IOException away) {
+      // the next tick tries again, and Ratis reports a follower whose entries fail
+    }
+  }
+}
