@@ -1644,6 +1644,12 @@ export interface Host {
    */
   clusterMove(host?: string | null): Promise<string>;
 
+  /**
+   * Divides the cluster into so many partitions, once and for ever, and returns their number. New actors, and new
+   * objects whose names begin with {tag}, are then spread over all hosts. What exists stays in partition 0.
+   */
+  clusterPartitions(count: Integer): Promise<number>;
+
   /** Takes a host's vote away, so that it can be stopped for good. The host may be lost already. */
   clusterRemove(host: string): Promise<string>;
 
@@ -1694,6 +1700,13 @@ export interface Host {
       number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text:
       string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
       number; ago_ms: number; latest: string })[] }>;
+
+  /**
+   * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
+   * answers by itself, also when it cannot reach the others.
+   */
+  partitions(): Promise<({ partition: number; leader: string | null; copies: ({ host: string; works: boolean;
+      behind: number | null })[]; objects: number; bytes: number; spare: number })[]>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

@@ -115,6 +115,11 @@ class HostOperations(Proxy):
         the most recent. Calls continue there."""
         return self._call("cluster_move", host)
 
+    def cluster_partitions(self, count: int) -> int:
+        """Divides the cluster into so many partitions, once and for ever, and returns their number. New actors, and new
+        objects whose names begin with {tag}, are then spread over all hosts. What exists stays in partition 0."""
+        return self._call("cluster_partitions", count)
+
     def cluster_remove(self, host: str) -> str:
         """Takes a host's vote away, so that it can be stopped for good. The host may be lost already."""
         return self._call("cluster_remove", host)
@@ -153,6 +158,11 @@ class HostOperations(Proxy):
         wait, queues from which nobody takes. Then what is held and waited for longest, the fullest queues, the busiest
         clients, and how the hosts are. Covers the whole cluster."""
         return self._call("overview")
+
+    def partitions(self) -> List[Dict[str, Any]]:
+        """Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
+        answers by itself, also when it cannot reach the others."""
+        return self._call("partitions")
 
     def reload(self) -> List[str]:
         """Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

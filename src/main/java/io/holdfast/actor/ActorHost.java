@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.object.CallMeter;
@@ -38,6 +39,21 @@ public interface ActorHost {
 
   /** Whether an actor can call only those whose classes are deployed. In a test kit the others are stubs. */
   default boolean needsClassOfTarget() {
+    return true;
+  }
+
+  /** The number of the partition that these actors are in. */
+  default int partition() {
+    return 0;
+  }
+
+  /** Which names are in which partition. */
+  default PartitionLayout layout() {
+    return PartitionLayout.UNDIVIDED;
+  }
+
+  /** Whether a new actor may have this name here. Not while the cluster decides which partition gets it. */
+  default boolean mayAdd(String name) {
     return true;
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -144,7 +145,7 @@ public final class ActorKit<T> {
   }
 
   private List<StoredActor> stop() {
-    StoredActor.Replay replay = new StoredActor.Replay(session -> true);
+    StoredActor.Replay replay = new StoredActor.Replay((session, latest) -> true, () -> PartitionLayout.UNDIVIDED);
     List<StoredActor> stored = new ArrayList<>();
     Replica.Capture all = table.capture();
     for (Optional<Captured> next = all.next().result(); next.isPresent(); next = all.next().result()) {

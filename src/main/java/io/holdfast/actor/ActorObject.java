@@ -86,7 +86,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (running() instanceof Attempt attempt) {
       attempt.foundOperation();
     }
-    isTriedAgain = due != null || running() instanceof Attempt;
+    isTriedAgain = due != null || runsMessage();
     begin();
     try {
       if (due != null) {
@@ -98,6 +98,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       outcome = Future.failedFuture(failure);
     }
     return outcome;
+  }
+
+  private boolean runsMessage() {
+    return running() != null && Caller.isOfMessages(running().caller().session());
   }
 
   /** @throws HoldfastException if the class cannot be made, or cannot take the state */
@@ -158,7 +162,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireMayChange(operation);
         requireReceivable(operation);
         requireReadable(facts.get(0));
-        wanted.requireRoomInOutbox(home.name(), running() instanceof Attempt ? OUTBOXES_FOR_MESSAGES : 1);
+        wanted.requireRoomInOutbox(home.name(), runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
         home.requireRoom(() -> wanted.grows(facts));
         commitAll(facts);
       }

@@ -120,6 +120,9 @@ final class ActorShard {
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
           + "answer, so it was not run. Use a new number for each call");
     }
+    if (Caller.isOfOtherPartition(caller.session())) {
+      requireMessageFits(call, actor, common);
+    }
     if (call.guard() != null) { // its token is a fact
       if (table.journal().protocol() < ActorFact.PROTOCOL) {
         throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
@@ -127,6 +130,14 @@ final class ActorShard {
       }
       actor.requireRoom(() -> !actor.cell.exists());
       actor.store();
+    }
+  }
+
+  private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {
+    table.host().sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
+    if (common == null && actor.code() != null && actor.code().type().model().find(message.operation()) == null) {
+      throw new Unavailable(message + " did not run: the class at this host has no such operation; deploy the later "
+          + "class on every host");
     }
   }
 
@@ -139,7 +150,7 @@ final class ActorShard {
   }
 
   private LoadedActor load(ActorCell cell, Future<Void> earlier) {
-    if (loaded.size() >= MOST_LOADED) {
+    if (loaded.size() >= StoredActor.shareOf(MOST_LOADED, table.host().layout())) {
       unloadEldest(2, Long.MAX_VALUE);
     }
     LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
@@ -193,8 +204,8 @@ final class ActorShard {
     ActorCell cell = actor.cell;
     SessionLedger sessions = table.host().sessions();
     boolean getsMessages = table.relay().hasMessagesFor(cell.name);
-    Captured state = StoredActor.withSessions(actor.capture(), session ->
-        session.equals(Caller.OF_MESSAGES) ? getsMessages : !sessions.isOver(session));
+    Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
+        session.equals(Caller.OF_MESSAGES) ? getsMessages : sessions.mayRepeat(session, latest));
     unload(actor, state);
     if (!cell.isStored) {
       remove(cell, lastRemoval);

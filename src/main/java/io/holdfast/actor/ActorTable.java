@@ -13,6 +13,7 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.object.Loop;
+import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Overview.Event;
@@ -38,8 +39,9 @@ import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * All actors of a host, for as long as it leads. A host that leads again has another table, so nothing of an earlier
- * term can run in a later one. The name of an actor decides its {@link ActorShard}. Thread-safe.
+ * The actors of one partition, for as long as this host leads it. A host that leads again has another table, so
+ * nothing of an earlier term can run in a later one. The name of an actor decides its {@link ActorShard}.
+ * Thread-safe.
  */
 @ApiStatus.Internal
 public final class ActorTable {
@@ -84,11 +86,12 @@ public final class ActorTable {
 
   // ---------------------------------------------------------------- calls
 
-  /** Whether the name is of a type whose class is deployed, or that has actors. */
+  /** Whether the name is of a type whose class is deployed, that has actors, or that the partitions know. */
   public boolean covers(String name) {
     String type = ActorNames.type(name);
     ActorCounts known = type == null ? null : counts.get(type);
-    return known != null && known.actors.get() > 0 || type != null && classes.find(type) != null;
+    return known != null && known.actors.get() > 0 || type != null && classes.find(type) != null
+        || host.layout().spreadsActor(name);
   }
 
   /** Whether this actor has a state, a reminder or a message. */
@@ -178,7 +181,12 @@ public final class ActorTable {
       return there;
     }
     ActorNames.key(name);
-    return add(name, host.journal().newNumber(), shard);
+    ActorCell added = add(name, host.journal().newNumber(), shard);
+    if (!host.mayAdd(name)) { // afterwards: whoever decides says so first, and then looks for actors
+      remove(added);
+      throw new Unavailable("'" + name + "' is being given to a partition; try again in a moment");
+    }
+    return added;
   }
 
   private ActorCell add(String name, long incarnation, ActorShard shard) {
@@ -199,6 +207,15 @@ public final class ActorTable {
   }
 
   // ---------------------------------------------------------------- for the host
+
+  /** See {@link MessageRelay#floors}. */
+  public Map<Integer, Long> floorsOfMessages() {
+    return relay.floors();
+  }
+
+  public SessionLedger sessions() {
+    return host.sessions();
+  }
 
   /** How many actors have a state, a reminder or a message. */
   public int size() {
@@ -290,7 +307,7 @@ public final class ActorTable {
     Iterator<ActorCell> all = cells.values().iterator();
     return () -> next(all).map(actor -> {
       requireOpen(); // else some may have been left out
-      return actor.map(state -> StoredActor.withSessions(state, session -> !host.sessions().isOver(session)));
+      return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
     });
   }
 

@@ -2,9 +2,13 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -23,6 +27,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -35,6 +40,10 @@ import java.util.TreeSet;
  * <p><b>In order.</b> The messages of one sender to one target are a {@link Lane}. They leave in rounds, and the next
  * round begins when the sender has stored the outcome of this one. Within a round, a message runs only if the one
  * before it has changed the target. Any other may have to be repeated, and must not be overtaken.
+ *
+ * <p><b>To another partition,</b> a message travels like a client's call, in {@link Caller#ofMessagesFrom a session} of
+ * this partition, and a round has one message. The target cannot see this relay, so it keeps the answer until its
+ * partition has stored one of the {@link #floors}, and refuses what is below.
  */
 final class MessageRelay {
   private static final int LONGEST_ROUND = 256;
@@ -99,13 +108,23 @@ final class MessageRelay {
   final class Attempt extends PromisedCall {
     private final MessageSent message;
     private final Attempt before; // in its round; null for the first
+    private final PartitionLayout layout; // when it was made
     private volatile boolean hasFoundOperation;
 
-    Attempt(MessageSent message, long floor, Attempt before) {
+    Attempt(MessageSent message, long floor, Attempt before, PartitionLayout layout) {
       super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
-          new Caller(Caller.OF_MESSAGES, "", message.number(), floor));
+          new Caller(layout.partitionOf(message.call().object()) == host.partition() ? Caller.OF_MESSAGES
+              : Caller.ofMessagesFrom(host.partition()), "", message.number(), floor));
       this.message = message;
       this.before = before;
+      this.layout = layout;
+      if (leavesPartition()) {
+        mayBeCopy(); // of what an earlier leader has sent
+      }
+    }
+
+    boolean leavesPartition() {
+      return Caller.isOfOtherPartition(caller().session());
     }
 
     @Override
@@ -125,6 +144,11 @@ final class MessageRelay {
 
     /** Whether the target has taken or refused the message. Otherwise it may take it later. */
     boolean isFinal() {
+      if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
+        String type = ActorNames.type(target().name());
+        return !(failure() instanceof Unavailable || failure() instanceof Unknown || failure() instanceof Cancelled
+            || failure() instanceof NoSuchObject && message.toActor() && !layout.actorTypes().containsKey(type));
+      }
       boolean lacksClass = !hasFoundOperation
           && (failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation);
       return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
@@ -141,6 +165,7 @@ final class MessageRelay {
   private final ActorHost host;
   private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>(); // guarded by this, as is all within them
+  private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // guarded by this; by other partitions
   private boolean hasStarted; // guarded by this
   private volatile boolean closed;
 
@@ -262,12 +287,13 @@ final class MessageRelay {
       Lane lane = target.ready.pollFirst();
       List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
       long floor = target.byAge.first().first();
+      PartitionLayout layout = host.layout();
       Attempt latest = null;
       for (Message message : lane.messages) {
-        if (!message.isDurable || attempts.size() == lane.round) {
+        if (!message.isDurable || attempts.size() == lane.round || latest != null && latest.leavesPartition()) {
           break;
         }
-        latest = new Attempt(message.fact, floor, latest);
+        latest = new Attempt(message.fact, floor, latest, layout);
         attempts.add(latest);
       }
       lane.isUnderWay = true;
@@ -309,6 +335,7 @@ final class MessageRelay {
         remove(lane, delivered);
         offer(lane);
         if (delivered > 0) {
+          noteDelivered(round.attempts.get(0));
           target.pauseMs = 0;
           target.trouble = null;
         } else {
@@ -317,6 +344,12 @@ final class MessageRelay {
       }
     }
     deliver(target);
+  }
+
+  private void noteDelivered(Attempt attempt) {
+    if (attempt.leavesPartition()) {
+      latestDelivered.merge(attempt.layout.partitionOf(attempt.target().name()), attempt.message.number(), Math::max);
+    }
   }
 
   /** @param why null if the target has taken the message, and the sender could not store that */
@@ -335,6 +368,22 @@ final class MessageRelay {
   }
 
   // ---------------------------------------------------------------- what others ask
+
+  /**
+   * For each partition that has got messages since this was last asked: the number below which no leader of this
+   * partition will send one again. It is never above a durable number, because the next leader goes on from those.
+   */
+  synchronized Map<Integer, Long> floors() {
+    if (latestDelivered.isEmpty()) {
+      return Map.of();
+    }
+    long earliest = targets.values().stream().mapToLong(target -> target.byAge.first().first()).min()
+        .orElse(Long.MAX_VALUE);
+    Map<Integer, Long> floors = new TreeMap<>();
+    latestDelivered.forEach((partition, latest) -> floors.put(partition, Math.min(earliest, latest + 1)));
+    latestDelivered.values().removeIf(latest -> latest < earliest);
+    return floors;
+  }
 
   /** Whether a message for this object may still come, or come again. */
   synchronized boolean hasMessagesFor(String object) {

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectRuntime;
@@ -18,8 +19,9 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -31,16 +33,19 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StoredActor {
   private static final int MOST_UNPACKED = 16_384;
+  private static final int LEAST_SHARE = 256;
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost();
 
   /** The actors of one replay. It guards all of them. */
   public static final class Replay {
     private final Deque<StoredActor> unpacked = new ArrayDeque<>();
-    private final Predicate<String> lives;
+    private final BiPredicate<String, Long> lives;
+    private final Supplier<PartitionLayout> layout;
 
-    /** @param lives whether a session may still repeat a call */
-    public Replay(Predicate<String> lives) {
-      this.lives = session -> session.equals(Caller.OF_MESSAGES) || lives.test(session);
+    /** @param lives as {@link SessionLedger#mayRepeat} */
+    public Replay(BiPredicate<String, Long> lives, Supplier<PartitionLayout> layout) {
+      this.layout = layout;
+      this.lives = (session, latest) -> session.equals(Caller.OF_MESSAGES) || lives.test(session, latest);
     }
 
     public StoredActor add(Made made) {
@@ -66,6 +71,11 @@ public final class StoredActor {
     this.made = new Made(made.object(), made.incarnation(), ActorObject.STORED.name(), ActorTable.NO_OPTIONS);
   }
 
+  /** What each partition gets of a number of actors that is meant for a whole host. */
+  static int shareOf(int actors, PartitionLayout layout) {
+    return Math.max(LEAST_SHARE, actors / layout.count());
+  }
+
   /** The type under which the journal has all actors. */
   public static ObjectType type() {
     return ActorObject.STORED;
@@ -84,7 +94,7 @@ public final class StoredActor {
 
   private ObjectRuntime unpacked() {
     if (runtime == null) {
-      if (replay.unpacked.size() >= MOST_UNPACKED) {
+      if (replay.unpacked.size() >= shareOf(MOST_UNPACKED, replay.layout.get())) {
         replay.unpacked.poll().pack();
       }
       object = new ActorObject();
@@ -164,9 +174,9 @@ public final class StoredActor {
   }
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */
-  static Captured withSessions(Captured state, Predicate<String> kept) {
+  static Captured withSessions(Captured state, BiPredicate<String, Long> kept) {
     int[] places = IntStream.range(0, state.sessions().size())
-        .filter(place -> kept.test(state.sessions().get(place).session())).toArray();
+        .filter(place -> kept.test(state.sessions().get(place).session(), state.latest().get(place))).toArray();
     if (places.length == state.sessions().size()) {
       return state;
     }

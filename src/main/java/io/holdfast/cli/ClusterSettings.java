@@ -58,7 +58,7 @@ final class ClusterSettings {
       return Optional.of(new ClusterSettings(settings, terminal));
     }
     for (Setting other : List.of(Setting.CLUSTER_JOIN, Setting.CLUSTER_EXPECT, Setting.CLUSTER_SECRET,
-        Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT, Setting.CLUSTER_LOG_PORT)) {
+        Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT, Setting.CLUSTER_LOG_PORT, Setting.CLUSTER_PARTITIONS)) {
       if (!Objects.equals(settings.value(other), other.absent())) {
         throw new UsageException(settings.source(other) + ": " + NEEDS_CLUSTER);
       }

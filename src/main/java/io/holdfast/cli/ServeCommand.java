@@ -110,6 +110,10 @@ final class ServeCommand implements CliCommand {
       description = "Begin a new cluster as soon as so many hosts are there; 3 survive the loss of one.")
   private Long expect;
 
+  @Option(names = "--partitions", paramLabel = "COUNT",
+      description = "Divide a new cluster, so that its hosts share actors and objects with a {tag} (default 1).")
+  private Long partitions;
+
   @Option(names = "--cluster-name", paramLabel = "NAME", description = "The name of the cluster (default holdfast).")
   private String clusterName;
 
@@ -202,6 +206,7 @@ final class ServeCommand implements CliCommand {
     settings.override(Setting.CLUSTER_LOG_PORT, clusterLogPort, "--cluster-log-port");
     settings.override(Setting.CLUSTER_JOIN, join, "--join");
     settings.override(Setting.CLUSTER_EXPECT, expect, "--expect");
+    settings.override(Setting.CLUSTER_PARTITIONS, partitions, "--partitions");
     settings.override(Setting.CLUSTER_NAME, clusterName, "--cluster-name");
     settings.override(Setting.CLUSTER_SECRET, clusterSecret, "--cluster-secret-file");
     settings.override(Setting.CLUSTER_CONFIG, clusterConfig, "--cluster-config");

@@ -256,6 +256,8 @@ final class Server {
         .setLongestLeaseMs(settings.whole(Setting.LONGEST_LEASE))
         .setAnonymousIdleMs(settings.whole(Setting.ANONYMOUS_IDLE))
         .setStuck(new Thresholds(settings.whole(Setting.STUCK_DEADLOCK), settings.whole(Setting.STUCK_SILENT)))
+        .setPartitions(settings.count(Setting.CLUSTER_PARTITIONS))
+        .setReplaceAfterMs(settings.whole(Setting.CLUSTER_REPLACE_AFTER))
         .setExpectedVoters(cluster.map(ClusterSettings::expected).orElse(0));
   }
 

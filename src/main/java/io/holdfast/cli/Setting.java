@@ -5,6 +5,7 @@ import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.python.PythonOptions;
 import java.util.List;
@@ -66,6 +67,11 @@ enum Setting {
   CLUSTER_EXPECT("cluster.expect", SettingKind.whole(0, 9, "hosts"), 0,
       "How many hosts begin a new cluster together. 0: one if join names no other host; else this host waits for an "
           + "existing cluster."),
+  CLUSTER_PARTITIONS("cluster.partitions", SettingKind.whole(1, PartitionLayout.MOST_PARTITIONS, "partitions"), 1,
+      "Into how many partitions a new cluster is divided. It has no effect on one that has objects or partitions."),
+  CLUSTER_REPLACE_AFTER("cluster.replaceAfterMs", SettingKind.whole(1_000, 31_536_000_000L, "ms"),
+      HostOptions.DEFAULT_REPLACE_AFTER_MS,
+      "With partitions: when a host has been away for this long, its copies are made again on other hosts."),
   CLUSTER_NAME("cluster.name", SettingKind.text(), ClusterOptions.DEFAULT_NAME,
       "The name of the cluster. Hosts with another name are refused."),
   CLUSTER_SECRET("cluster.secretFile", SettingKind.optionalText(), null,

@@ -17,7 +17,7 @@ import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
-import io.holdfast.host.objects.Partition;
+import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.CallingObject;
 import io.holdfast.host.routing.HostService;
@@ -28,6 +28,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
@@ -134,7 +135,7 @@ public final class Host implements Shareable {
   private final List<Clock.Timer> chores;
   private final long anonymousIdleMs;
   private final Journal journal;
-  private final Partition partition;
+  private final Partitions partitions;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
   private final List<Relief> reliefs = new CopyOnWriteArrayList<>();
@@ -166,22 +167,25 @@ public final class Host implements Shareable {
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
         new Time(clock::nowMs, clock::wallMs), sessions, options.getLimits(), heap::isFull, metrics::meter, inUse,
         new UnfitStates(), this::dropped, this::client);
-    objects = new LocalObjects(vertx, shared, options.getMaxObjects(), this::countActors);
+    objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors);
     objects.setQuotas(options.getQuotas());
     actors = new HostedActors(vertx, shared, objects, directory);
     stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
-    partition = new Partition(types, shared, sessions, objects, standIns, actors, directory);
+    partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors), shared, sessions, directory,
+        clock);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
-    router = new Router(objects, actors, directory, service, sessions);
+    router = new Router(objects, actors, directory, service, sessions, partitions);
     actors.connect(router, router::read);
     if (directory instanceof ClusterDirectory cluster) {
-      cluster.connect(new ClusterDirectory.Parts(router, partition, objects, actors, sessions, this::needed));
+      cluster.connect(new ClusterDirectory.Parts(router, partitions, objects, actors, sessions, this::needed,
+          heap::isFull, platform::newId));
     }
+    partitions.begin();
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
@@ -219,7 +223,7 @@ public final class Host implements Shareable {
   }
 
   private Future<?> collectGarbage() {
-    Future<?> unloaded = actors.leading().<Future<?>>map(ActorTable::unloadAll).orElse(Future.succeededFuture());
+    Future<?> unloaded = actors.onEach(ActorTable::unloadAll);
     Future<?> relieved = Future.join(unloaded, relieve(false));
     return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> vertx.executeBlocking(() -> {
       System.gc();
@@ -346,7 +350,7 @@ public final class Host implements Shareable {
       router.open();
       started = cluster.open();
     } else {
-      started = journal.start(partition).onSuccess(read -> router.open());
+      started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
     return started.compose(connected -> address.open()).compose(open -> directory.ready()).map(this)
         .recover(failed -> stop().transform(stopped -> Future.failedFuture(failed)));
@@ -366,7 +370,19 @@ public final class Host implements Shareable {
   /** What this node is in its cluster; empty without one. */
   @ApiStatus.Internal
   public Optional<Role> role() {
-    return directory instanceof ClusterDirectory cluster ? Optional.of(cluster.role()) : Optional.empty();
+    return role(0);
+  }
+
+  /** The same in that partition; empty also if this node does not know it. */
+  @ApiStatus.Internal
+  public Optional<Role> role(int partition) {
+    return directory instanceof ClusterDirectory cluster ? cluster.role(partition) : Optional.empty();
+  }
+
+  /** Which names are in which partition, as far as this node knows. */
+  @ApiStatus.Internal
+  public PartitionLayout layout() {
+    return directory.layout();
   }
 
   /** The sessions opened at this node. */
@@ -522,9 +538,9 @@ public final class Host implements Shareable {
     return actors.classes().models();
   }
 
-  /** The actors that run here, by type; none unless this host leads. */
+  /** The actors that run here, by type: those of the partitions that this host leads. */
   public List<ActorUse> actors() {
-    return actors.leading().map(ActorTable::use).orElse(List.of());
+    return actors.use();
   }
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
@@ -543,7 +559,7 @@ public final class Host implements Shareable {
    */
   public Host register(ObjectType type) {
     if (types.add(type)) {
-      partition.typeHasCome(type);
+      partitions.typeHasCome(type);
     }
     return this;
   }
@@ -562,7 +578,7 @@ public final class Host implements Shareable {
     options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
         .setQueuedCalls(limits.getLimits().getQueuedCalls());
     objects.setQuotas(limits.getQuotas());
-    actors.leading().ifPresent(ActorTable::recount);
+    actors.tables().forEach(ActorTable::recount);
     objects.setMaxObjects(limits.getMaxObjects());
     sessions.setLimits(limits.getMaxSessions(), limits.getLongestLeaseMs());
   }
@@ -632,8 +648,7 @@ public final class Host implements Shareable {
     Map<String, Set<String>> references = new ConcurrentHashMap<>();
     return Future.join(objects.running().stream().map(object -> object.references()
         .onSuccess(names -> references.put(object.runtime().name(), names)).otherwiseEmpty()).toList())
-        .compose(ofObjects -> actors.leading().map(table -> table.references(references).mapEmpty())
-            .orElse(Future.succeededFuture()))
+        .compose(ofObjects -> actors.onEach(table -> table.references(references)))
         .map(references);
   }
 

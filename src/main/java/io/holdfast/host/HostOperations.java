@@ -107,6 +107,28 @@ public interface HostOperations {
   }
 
   /**
+   * A copy of a partition.
+   *
+   * @param host the id of its host, as in {@link ClusterHost}
+   * @param works whether its host is there, and keeps it up to date
+   * @param behind how many entries of the log it lacks; empty if that is not known
+   */
+  record PartitionCopy(String host, boolean works, Optional<Long> behind) {
+  }
+
+  /**
+   * A partition of a cluster, as its hosts have said within the last seconds.
+   *
+   * @param leader the id of the host that runs its objects; empty while none does
+   * @param objects how many durable objects and actors it has
+   * @param bytes the size of one copy on the disk
+   * @param spare how many more of its copies can be lost before its calls fail; negative if it has no quorum
+   */
+  record PartitionStatus(int partition, Optional<String> leader, List<PartitionCopy> copies, long objects, long bytes,
+      int spare) {
+  }
+
+  /**
    * One page of the clients, sorted by name.
    *
    * @param next pass this as {@code after} to get the next page; empty on the last page
@@ -204,6 +226,15 @@ public interface HostOperations {
   @Operation("Hands the objects over to another host that votes: to this one, or without 'host' to the one whose copy "
       + "is the most recent. Calls continue there.")
   Future<String> clusterMove(@Default("null") Optional<String> host);
+
+  @Operation("Divides the cluster into so many partitions, once and for ever, and returns their number. New actors, "
+      + "and new objects whose names begin with {tag}, are then spread over all hosts. What exists stays in "
+      + "partition 0.")
+  Future<Integer> clusterPartitions(int count);
+
+  @Operation(value = "Returns the leader, the copies and the size of each partition; none if the cluster was not "
+      + "divided. The host answers by itself, also when it cannot reach the others.", reads = true)
+  Future<List<PartitionStatus>> partitions();
 
   @Operation("Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take "
       + "effect or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier "

@@ -3,6 +3,7 @@ package io.holdfast.host;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.overview.Overview.Thresholds;
@@ -29,6 +30,8 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>{@link Host#start} copies the options, so later changes do not affect the host. Not thread-safe.
  */
 public final class HostOptions {
+  /** The default of {@link #setReplaceAfterMs}: longer than the restart of a machine. */
+  public static final long DEFAULT_REPLACE_AFTER_MS = 300_000;
   /** By default a host has 1,000,000 objects at most. */
   public static final int DEFAULT_MAX_OBJECTS = 1_000_000;
   /** By default a host has 100,000 sessions at most. */
@@ -55,6 +58,8 @@ public final class HostOptions {
   private long anonymousIdleMs = DEFAULT_ANONYMOUS_IDLE_MS;
   private boolean callsOnly;
   private int expectedVoters;
+  private int partitions = 1;
+  private long replaceAfterMs = DEFAULT_REPLACE_AFTER_MS;
   private Thresholds stuck = DEFAULT_STUCK;
 
   /** The defaults. */
@@ -76,6 +81,8 @@ public final class HostOptions {
     anonymousIdleMs = other.anonymousIdleMs;
     callsOnly = other.callsOnly;
     expectedVoters = other.expectedVoters;
+    partitions = other.partitions;
+    replaceAfterMs = other.replaceAfterMs;
     stuck = other.stuck;
   }
 
@@ -243,6 +250,36 @@ public final class HostOptions {
    */
   public HostOptions setExpectedVoters(int expectedVoters) {
     this.expectedVoters = (int) atLeast(0, "expectedVoters", expectedVoters);
+    return this;
+  }
+
+  public int getPartitions() {
+    return partitions;
+  }
+
+  /**
+   * Sets into how many partitions a new cluster is divided: 1 to 1,024, by default 1. It has no effect on a cluster
+   * that has objects or partitions already; see {@link HostOperations#clusterPartitions}.
+   */
+  public HostOptions setPartitions(int partitions) {
+    if (partitions > PartitionLayout.MOST_PARTITIONS) {
+      throw new IllegalArgumentException("partitions must be at most " + PartitionLayout.MOST_PARTITIONS + ", not "
+          + partitions);
+    }
+    this.partitions = (int) atLeast(1, "partitions", partitions);
+    return this;
+  }
+
+  public long getReplaceAfterMs() {
+    return replaceAfterMs;
+  }
+
+  /**
+   * Sets for how long a host of a cluster with partitions may be away before its copies are made again on other hosts,
+   * in milliseconds. The default is five minutes.
+   */
+  public HostOptions setReplaceAfterMs(long replaceAfterMs) {
+    this.replaceAfterMs = atLeast(1, "replaceAfterMs", replaceAfterMs);
     return this;
   }
 

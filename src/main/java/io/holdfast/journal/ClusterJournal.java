@@ -7,8 +7,10 @@ import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.raft.HandOver;
 import io.holdfast.journal.raft.LogRepair;
@@ -18,6 +20,7 @@ import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.VoterIds;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -25,9 +28,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -46,6 +51,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
   private static final String NOT_OWNER = "this host does not own the objects of the cluster now; try again in a "
       + "moment";
+  private static final long MEASURE_EVERY_MS = 3_000;
 
   private final JournalDisk disk;
   private final JournalLock lock;
@@ -55,19 +61,33 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final VoterServer server;
   private final HandOver handOver;
   private final LogRepair repair;
+  private final ClusterJournal first; // the log of partition 0; null if this is it
+  private final PartitionJournals partitions;
   private volatile JournalFile file;
+  private volatile long bytes;
+  private Future<Void> closed; // guarded by this; null until somebody closes it
   private Replica replica;
   private volatile int port; // 0 until others can connect
 
   ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
       JournalDirectory directory) {
+    this(options, surroundings, host, directory, null,
+        disk -> new VoterServer(disk, new InetSocketAddress(host, port), identity));
+  }
+
+  private ClusterJournal(JournalOptions options, Surroundings surroundings, String host, JournalDirectory directory,
+      ClusterJournal first, Function<JournalDisk, VoterServer> voter) {
     this.host = host;
+    this.first = first;
     disk = surroundings.disk(options, Protocol.OWN.least());
     lock = directory.lock();
     file = directory.file();
-    server = new VoterServer(disk, new InetSocketAddress(host, port), identity);
+    server = voter.apply(disk);
     handOver = new HandOver(server, disk.patient());
     repair = new LogRepair(disk, server, handOver, worker);
+    partitions = new PartitionJournals(disk.options(), other -> new ClusterJournal(
+        new JournalOptions(disk.options(), other.path()), surroundings, host, other, this,
+        its -> new VoterServer(its, server)));
   }
 
   /** As {@link #open(JournalOptions, Surroundings, String, int, ClusterIdentity)}, at any free port. */
@@ -108,13 +128,15 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       replica = restored;
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
       prepareFiles(disk.files());
+      partitions.lookAtDisk();
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
           this::noteVote));
-      setAddress(id(), host, port);
+      setAddress(VoterIds.hostOf(id()), host, port);
       disk.watchRoom(() -> {
         Optional.ofNullable(server.owner()).ifPresent(owner -> owner.snapshots().makeRoom());
         repair.tryAgain();
       });
+      disk.patient().scheduleWithFixedDelay(this::measure, 0, MEASURE_EVERY_MS, TimeUnit.MILLISECONDS);
       return null;
     }).recover(e -> {
       Throwable why = e instanceof CompletionException ? e.getCause() : e; // Ratis starts its log on another thread
@@ -363,8 +385,61 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     return asOwner(owner -> handOver.to(voter, id(), owner));
   }
 
+  // ---------------------------------------------------------------- partitions
+
   @Override
-  public Future<Void> close() {
+  @ApiStatus.Internal
+  public void divide(int partition, PartitionLayout layout) {
+    disk.head().divide(partition, layout);
+  }
+
+  private void measure() {
+    try {
+      bytes = disk.files().bytes();
+    } catch (IOException e) {
+      log.debug("a file was deleted while the log was measured", e);
+    }
+  }
+
+  @Override
+  @ApiStatus.Internal
+  public long bytes() {
+    return bytes;
+  }
+
+  @Override
+  @ApiStatus.Internal
+  public Set<Integer> storedPartitions() {
+    return partitions.stored();
+  }
+
+  @Override
+  @ApiStatus.Internal
+  public Future<ReplicatedLog> openPartition(int partition, String cluster, String voter) {
+    return JournalThreads.call(worker, () -> partitions.open(partition, cluster, voter));
+  }
+
+  @Override
+  @ApiStatus.Internal
+  public Future<Void> delete() {
+    return close().compose(over -> JournalThreads.call(first.worker, () -> {
+      PartitionFiles.delete(first.disk.options().getDirectory(), first.partitions.closed(this));
+      return null;
+    }));
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  @Override
+  public synchronized Future<Void> close() {
+    if (closed == null) {
+      closed = partitions.close().transform(others -> closeOwn()
+          .compose(own -> others.failed() ? Future.failedFuture(others.cause()) : Future.succeededFuture()));
+    }
+    return closed;
+  }
+
+  private Future<Void> closeOwn() {
     return JournalThreads.call(worker, () -> {
       Ownership owner = server.owner();
       if (owner != null) {

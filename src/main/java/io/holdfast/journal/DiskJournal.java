@@ -6,6 +6,7 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.JournalRecord;
@@ -119,6 +120,9 @@ public class DiskJournal implements Journal {
   private void startNow(Replica replica) throws Exception {
     long beganNs = System.nanoTime();
     SchemaFile.check(disk.options().getDirectory(), replica.schema());
+    if (!PartitionFiles.stored(disk.options().getDirectory()).isEmpty()) {
+      throw BadJournal.ofPartitions();
+    }
     disk.files().prepare(file.begun());
     long bytes = disk.files().bytes();
     AtomicLong bytesRead = new AtomicLong();

@@ -24,7 +24,12 @@ public final class JournalOptions {
 
   /** A copy of other options. */
   public JournalOptions(JournalOptions other) {
-    directory = other.directory;
+    this(other, other.directory);
+  }
+
+  /** A copy for another directory. */
+  JournalOptions(JournalOptions other, Path directory) {
+    this.directory = directory;
     snapshotBytes = other.snapshotBytes;
     snapshotRecords = other.snapshotRecords;
     waitingBytes = other.waitingBytes;

@@ -41,6 +41,24 @@ public record Caller(String session, String holder, long callId, long floor, lon
     this(session, holder, callId, floor, null);
   }
 
+  /** The session of the messages that the actors of this partition send to other partitions. It never ends, either. */
+  @ApiStatus.Internal
+  public static String ofMessagesFrom(int partition) {
+    return OF_MESSAGES + "/" + partition;
+  }
+
+  /** Whether it is a session of messages of actors, of this partition or another. @param session null for none */
+  @ApiStatus.Internal
+  public static boolean isOfMessages(String session) {
+    return session != null && session.startsWith(OF_MESSAGES);
+  }
+
+  /** Whether it is a session of messages from another partition. @param session null for none */
+  @ApiStatus.Internal
+  public static boolean isOfOtherPartition(String session) {
+    return isOfMessages(session) && session.length() > OF_MESSAGES.length();
+  }
+
   /** A caller without a session. */
   public static Caller anonymous() {
     return ANONYMOUS;

@@ -109,7 +109,7 @@ final class CallChecks {
       return true;
     }
     // The earliest message of actors always runs: only then can the answers of the later ones be forgotten.
-    if (caller.callId() > caller.floor() || !caller.session().equals(Caller.OF_MESSAGES)) {
+    if (caller.callId() > caller.floor() || !Caller.isOfMessages(caller.session())) {
       sessions.requireRoom(session);
     }
     return false;

@@ -373,7 +373,18 @@ public final class ObjectRuntime implements SessionLedger.Member {
       parked.sessionEnded(known);
       known.sweep(floor);
       object.sessionEnded(session); // what it leased goes back for that reason, whether it was received or not
-      sessions.putBackUnread(session, known);
+      putBackUnread(session, known, known.hasUnconfirmed() ? host.sessions().lastFloor(session, floor)
+          : Future.succeededFuture(floor));
+    }
+  }
+
+  private void putBackUnread(String session, ObjectSession ended, Future<Long> lastFloor) {
+    if (lastFloor.isComplete()) {
+      ended.sweep(lastFloor.result());
+      sessions.putBackUnread(session, ended);
+    } else {
+      sessions.awaitLastFloor(session, ended);
+      lastFloor.onComplete(known -> host.run(() -> inTurn(() -> putBackUnread(session, ended, lastFloor))));
     }
   }
 

@@ -113,6 +113,10 @@ final class ObjectSession {
     return had;
   }
 
+  boolean hasUnconfirmed() {
+    return answers.stream().anyMatch(KeptAnswer::isToConfirm);
+  }
+
   /** What has not been confirmed goes back, the latest first. @return the calls that had removed it */
   List<Long> putBackUnread() {
     List<Long> calls = new ArrayList<>(0);

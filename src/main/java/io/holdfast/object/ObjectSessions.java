@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Makes sure that a repeated call does not run again. Knows the sessions that hold something in one object, and keeps
@@ -29,6 +30,7 @@ final class ObjectSessions {
   private final SessionNotes notes;
   private final SessionLedger.Member member;
   private Map<String, ObjectSession> sessions; // null while there are none
+  private Map<String, ObjectSession> ending; // likewise; see awaitLastFloor
 
   /** @param member is told when a session ends, or has read its answers */
   ObjectSessions(LiveObject live, SessionNotes notes, SessionLedger.Member member) {
@@ -157,7 +159,18 @@ final class ObjectSessions {
    * confirmed by its floor, so that a replay puts back neither.
    */
   void putBackUnread(String session, ObjectSession ended) {
+    if (ending != null && ending.remove(session) != null && ending.isEmpty()) {
+      ending = null;
+    }
     received(session, ended, ended.putBackUnread());
+  }
+
+  /** The session has ended, and it is not known yet what it has received. Snapshots have its answers until then. */
+  void awaitLastFloor(String session, ObjectSession ended) {
+    if (ending == null) {
+      ending = new HashMap<>(2);
+    }
+    ending.put(session, ended);
   }
 
   /** The session has received the answers of these calls. */
@@ -197,8 +210,8 @@ final class ObjectSessions {
     List<Progress> progress = new ArrayList<>();
     List<Long> latest = new ArrayList<>();
     List<Answer> answers = new ArrayList<>();
-    if (sessions != null) {
-      sessions.forEach((session, known) -> {
+    for (Map<String, ObjectSession> some : Stream.of(sessions, ending).filter(Objects::nonNull).toList()) {
+      some.forEach((session, known) -> {
         progress.add(known.progress(session));
         latest.add(known.highestSeen());
         known.forEach(answer -> answers.add(new Answer(session, answer.callId, answer.result, answer.failure,

@@ -88,6 +88,11 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
       UnfitStates unfit, Function<ObjectVerticle, Future<Void>> drop,
       Function<ObjectVerticle, ? extends ObjectClient> clients) {
 
+    /** The same for the durable objects of one partition. */
+    public ObjectServices with(Journal log, SessionLedger ledger, BooleanSupplier isShort) {
+      return new ObjectServices(log, forgetting, time, ledger, limits, isShort, meters, inUse, unfit, drop, clients);
+    }
+
     /** For objects that are read from a journal, and never called. */
     public static ObjectServices ofNoHost() {
       Journal nowhere = new MemoryJournal(() -> 0);

@@ -1,6 +1,8 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -55,6 +57,32 @@ public interface SessionLedger {
   /** Whether the session has received the answers of all its calls up to this one. Callable from any thread. */
   default boolean hasRead(String session, long callId) {
     return false;
+  }
+
+  /**
+   * Whether an object has to remember the session. Messages of actors have no end, but a floor.
+   *
+   * @param latest the highest number of its calls that the object has seen
+   */
+  default boolean mayRepeat(String session, long latest) {
+    return Caller.isOfOtherPartition(session) ? !hasRead(session, latest) : !isOver(session);
+  }
+
+  /** @throws BadArguments for a late copy of a message from another partition, whose answer may be forgotten */
+  default void requireUndelivered(Call message) {
+    if (hasRead(message.caller().session(), message.caller().callId())) {
+      throw new BadArguments(message + " did not run: it is a message of an actor that was delivered before");
+    }
+  }
+
+  /**
+   * Below which number a session that has ended had all its answers. It may have said so to another partition, so this
+   * waits for all of them, and never fails. Completes on any thread.
+   *
+   * @param floor what the object knows
+   */
+  default Future<Long> lastFloor(String session, long floor) {
+    return Future.succeededFuture(floor);
   }
 
   /** A call of the session drops an object. Called before the journal is told. */

@@ -295,7 +295,7 @@ public abstract class SharedObject<F> {
     if (caller.session() == null) {
       throw new Denied("this operation needs a session, which releases what the caller holds when it is gone; open "
           + "one first");
-    } else if (caller.session().equals(Caller.OF_MESSAGES)) {
+    } else if (Caller.isOfMessages(caller.session())) {
       throw new Denied("a message of an actor cannot hold anything, because nobody would release it; call this "
           + "operation from a client");
     }

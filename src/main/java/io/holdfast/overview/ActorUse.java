@@ -1,6 +1,12 @@
 package io.holdfast.overview;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The actors of one type.
@@ -14,4 +20,17 @@ import java.util.Optional;
  */
 public record ActorUse(String type, long actors, long loaded, long waiting, Optional<Overview.Event> delay, long failed,
     Optional<Overview.Event> lastFailure) {
+  /** Adds up what several partitions say of the same types. The result is sorted by type. */
+  @ApiStatus.Internal
+  public static List<ActorUse> merge(Stream<ActorUse> all) {
+    return List.copyOf(all.collect(Collectors.toMap(ActorUse::type, use -> use, ActorUse::plus, TreeMap::new))
+        .values());
+  }
+
+  private ActorUse plus(ActorUse other) {
+    Comparator<Overview.Event> byAge = Comparator.comparingLong(Overview.Event::agoMs);
+    return new ActorUse(type, actors + other.actors, loaded + other.loaded, waiting + other.waiting,
+        Stream.concat(delay.stream(), other.delay.stream()).max(byAge), failed + other.failed,
+        Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge));
+  }
 }

@@ -50,7 +50,7 @@ public final class OverviewBuilder {
     losses.stream().filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).forEach(loss -> stuck.add(
         new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
-    views.forEach(view -> view.actors().forEach(this::findStuck));
+    ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
     stuck.forEach(one -> stuckNames.addAll(one.objects()));
   }
 
@@ -100,7 +100,7 @@ public final class OverviewBuilder {
   }
 
   private List<ActorUse> actors(int most) {
-    return views.stream().filter(view -> view.node().owner()).flatMap(view -> view.actors().stream())
+    return ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).stream()
         .sorted(Comparator.comparing((ActorUse type) -> type.waiting() + type.failed() > 0)
             .thenComparingLong(ActorUse::actors).reversed()).limit(most).toList();
   }

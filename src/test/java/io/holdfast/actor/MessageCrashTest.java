@@ -9,6 +9,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.Seeds;
@@ -181,7 +182,7 @@ class MessageCrashTest {
   private Life life;
 
   private void start() {
-    StoredActor.Replay replay = new StoredActor.Replay(session -> true);
+    StoredActor.Replay replay = new StoredActor.Replay((session, latest) -> true, () -> PartitionLayout.UNDIVIDED);
     Map<Long, StoredActor> actors = new LinkedHashMap<>();
     for (StoredRecord record : log) {
       if (record instanceof Made made) {
@@ -267,7 +268,7 @@ class MessageCrashTest {
 
   @Test
   void aFollowerForgetsEndedSessionsWithItsSnapshot() {
-    StoredActor copy = new StoredActor.Replay(session -> false)
+    StoredActor copy = new StoredActor.Replay((session, latest) -> false, () -> PartitionLayout.UNDIVIDED)
         .add(new Made("sender/0", 1, StoredActor.type().name(), ActorTable.NO_OPTIONS));
     copy.replay(runtime -> runtime.replay(new StoredRecord.Turn(1, 1, List.of(),
         List.of(new JournalRecord.Progress("ended", 1, null)), List.of())));

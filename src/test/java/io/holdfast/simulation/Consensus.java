@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * What Raft guarantees, without its messages: one list of committed entries, and at most one leader for each term. A
@@ -26,7 +26,10 @@ final class Consensus {
   }
 
   final List<byte[]> entries = new ArrayList<>();
-  final SimulatedLog[] voters;
+  final int partition;
+  /** The log of each voter in its latest process. */
+  final Map<String, SimulatedLog> logs = new TreeMap<>();
+  List<String> voters = List.of();
   Snapshot snapshot = new Snapshot(0, List.of());
   private final World world;
   private final SimulatedNetwork network;
@@ -43,11 +46,11 @@ final class Consensus {
   private long numbers = 1;
 
   /** @param committed sees each record at the moment from which it must never be lost */
-  Consensus(World world, SimulatedNetwork network, int size, Consumer<StoredRecord> committed) {
+  Consensus(World world, SimulatedNetwork network, int partition, Consumer<StoredRecord> committed) {
     this.world = world;
     this.network = network;
     this.committed = committed;
-    voters = new SimulatedLog[size];
+    this.partition = partition;
     world.after(TICK_MS, this::tick);
   }
 
@@ -64,26 +67,47 @@ final class Consensus {
   }
 
   /** Goes on after all that was committed, and after what that host has given out itself. */
-  LogHead headAfter(LogHead own) {
-    return new LogHead(Math.max(protocol, own.protocol()), Math.max(numbers, own.numbers()));
+  void continueIn(LogHead own) {
+    own.follow(protocol, numbers);
   }
 
   /** Whether the voter hears of the present leader. */
   boolean follows(SimulatedLog voter) {
-    return leader != null && network.connects(leader.host, voter.host);
+    return leader != null && voters.contains(voter.id()) && network.connects(leader.host, voter.host);
   }
 
   private boolean hasQuorum(SimulatedLog voter) {
+    return hasQuorum(voter, voters);
+  }
+
+  private boolean hasQuorum(SimulatedLog voter, List<String> among) {
     int reached = 0;
-    for (SimulatedLog other : voters) {
-      reached += other != null && other.isOpen() && network.connects(voter.host, other.host) ? 1 : 0;
+    for (String id : among) {
+      reached += reaches(voter, id) ? 1 : 0;
     }
-    return voter.isOpen() && 2 * reached > voters.length;
+    return voter.isOpen() && 2 * reached > among.size();
+  }
+
+  private boolean reaches(SimulatedLog voter, String id) {
+    SimulatedLog other = logs.get(id);
+    return other != null && other.isOpen() && network.connects(voter.host, other.host);
+  }
+
+  /** Returns whether the voters have changed: that takes a quorum of the old and of the new ones. */
+  boolean setVoters(SimulatedLog from, List<String> next) {
+    world.require(next.contains(from.id()), () -> from.host + " removes its own vote while it leads");
+    boolean works = from == leader && hasQuorum(from) && hasQuorum(from, next)
+        && next.stream().allMatch(id -> voters.contains(id) || reaches(from, id));
+    if (works) {
+      voters = List.copyOf(next);
+      world.note("partition " + partition + " has the voters " + voters);
+    }
+    return works;
   }
 
   private void tick() {
     world.after(TICK_MS, this::tick);
-    List<SimulatedLog> open = Stream.of(voters).filter(voter -> voter != null && voter.isOpen()).toList();
+    List<SimulatedLog> open = voters.stream().map(logs::get).filter(voter -> voter != null && voter.isOpen()).toList();
     if (leader != null && hasQuorum(leader)) {
       heardMs = world.nowMs();
       commit();
@@ -91,7 +115,7 @@ final class Consensus {
       List<SimulatedLog> candidates = open.stream().filter(this::hasQuorum).toList();
       elect(candidates.isEmpty() ? null : world.any(candidates), world.random.nextBoolean());
     }
-    open.forEach(SimulatedLog::heartbeat);
+    logs.values().stream().filter(SimulatedLog::isOpen).forEach(SimulatedLog::heartbeat);
   }
 
   /**
@@ -109,7 +133,7 @@ final class Consensus {
     if (next != null) {
       heardMs = world.nowMs();
       elected.put(++term, next);
-      world.note(next.host + " is elected in term " + term);
+      world.note(next.host + " is elected in term " + term + " of partition " + partition);
     }
   }
 
@@ -141,6 +165,7 @@ final class Consensus {
 
   private void append(byte[] entry) {
     entries.add(entry);
+    world.steps++;
     Entry.Header header = reader.read(entry, committed);
     protocol = Math.max(protocol, header.protocol());
     numbers = Math.max(numbers, header.numbers());

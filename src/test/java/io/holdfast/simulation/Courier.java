@@ -10,10 +10,10 @@ import io.vertx.core.Future;
 @SharedType("courier")
 public interface Courier {
   /** @param hops the number of couriers after this one */
-  Future<Boolean> bring(String id, int hops);
+  Future<Boolean> bring(String ledger, String id, int hops);
 
   /** Changes nothing unless it has brought an even number of ids so far. */
-  Future<Boolean> bringIfEven(String id);
+  Future<Boolean> bringIfEven(String ledger, String id);
 
   /** Counts what it has brought. */
   final class CourierActor extends Actor<CourierActor.Brought> implements Courier {
@@ -26,19 +26,19 @@ public interface Courier {
     }
 
     @Override
-    public Future<Boolean> bring(String id, int hops) {
+    public Future<Boolean> bring(String ledger, String id, int hops) {
       setState(new Brought(state().ids() + 1));
       if (hops == 0) {
-        send(new ObjectCall(Ledger.NAME, "add", Value.list(Value.of(id))));
+        send(new ObjectCall(ledger, "add", Value.list(Value.of(id))));
       } else {
-        send(Courier.class, String.valueOf(hops - 1), next -> next.bring(id, hops - 1));
+        send(Courier.class, String.valueOf(hops - 1), next -> next.bring(ledger, id, hops - 1));
       }
       return Future.succeededFuture(true);
     }
 
     @Override
-    public Future<Boolean> bringIfEven(String id) {
-      return state().ids() % 2 == 0 ? bring(id, 0) : Future.succeededFuture(false);
+    public Future<Boolean> bringIfEven(String ledger, String id) {
+      return state().ids() % 2 == 0 ? bring(ledger, id, 0) : Future.succeededFuture(false);
     }
   }
 }

@@ -172,12 +172,12 @@ class LeaderChangeScriptsTest {
     script(cluster -> {
       SimulatedClient other = cluster.client(cluster.follower(), LEASE_MS);
       Function<String, Future<Value>> add = id -> object.equals(Ledger.NAME) ? other.call(object, "add", Value.of(id))
-          : other.call(object, "bring", Value.of(id), Value.of(0));
+          : other.call(object, "bring", Value.of(Ledger.NAME), Value.of(id), Value.of(0));
       cluster.world.await("an odd size", add.apply("first"));
       SimulatedClient client = cluster.client(cluster.withoutVote(), LEASE_MS);
       cluster.network.isolate(cluster.withoutVote().machine, Wire.HOLDS);
       Future<Value> answer = object.equals(Ledger.NAME) ? client.call(object, "add_if_even", Value.of("late"), NO_WAIT)
-          : client.call(object, "bring_if_even", Value.of("late"));
+          : client.call(object, "bring_if_even", Value.of(Ledger.NAME), Value.of("late"));
       cluster.world.run(100);
       client.connect(cluster.follower());
       cluster.world.until("the repeat is answered", 5_000, answer::isComplete);
@@ -297,7 +297,7 @@ class LeaderChangeScriptsTest {
 
   @Test
   void aLeaderThatIsDeposedAmidAChangeDoesNotAdviseToDropTheObject() {
-    assertThat(SimulatedCluster.run(Seeds.of(1), cluster -> {
+    assertThat(SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
       SimulatedClient client = cluster.client(cluster.leader(), LEASE_MS);
       amidItsEntry(cluster, cluster.follower(), () -> client.call(Ledger.NAME, "add", Value.of("once")));
     })).noneMatch(line -> line.contains("broken"));
@@ -305,7 +305,7 @@ class LeaderChangeScriptsTest {
 
   @Test
   void theLogSaysHowLongEachPhaseOfAFailoverTook() {
-    assertThat(SimulatedCluster.run(Seeds.of(1), cluster -> {
+    assertThat(SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
       cluster.leader().kill();
       cluster.world.run(2_000);
     })).anyMatch(line -> line.matches(".* term 2, after \\d+ ms: restoring objects 0, hearing the other nodes \\d+"));

@@ -30,7 +30,7 @@ class PlantedBugsTest {
         "toVoters.accept(batch.entry()); batch.kept();", "the log"),
     TRUSTS_ITS_LEASE_FOR_EVER("journal.write.LeaderTerm", "nanos.getAsLong() - trustedUntilNs < 0", "true",
         "a read gave"),
-    KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN("host.objects.Partition", "objects.disown(reason)",
+    KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN("host.objects.Partition", "objects.disown(index, reason)",
         "Future.succeededFuture()", ""),
     FORGETS_ANSWERS_WITH_THE_LEADER("object.ObjectSessions",
         "session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));", "",
@@ -39,7 +39,7 @@ class PlantedBugsTest {
         "ran"),
     SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
         "call.fail(new Unavailable(why));\n        return;", "ran, though"),
-    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, true);", "", "ran"),
+    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, last);", "", "ran"),
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though");
 
     private final String name;

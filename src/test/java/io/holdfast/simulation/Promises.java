@@ -1,7 +1,9 @@
 package io.holdfast.simulation;
 
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,18 +19,24 @@ final class Promises {
   private final Set<String> committed = new HashSet<>();
   private final Map<String, String> mustNotRun = new HashMap<>(); // ids, and why
   private final Set<String> mustArrive = new LinkedHashSet<>();
-  private final Set<String> endedSessions = new HashSet<>();
+  private final Set<String> endedSessions = new HashSet<>(); // each with a partition
+  private final Set<Value> confirmedItems = new HashSet<>();
   private final Map<Long, String> types = new HashMap<>(); // by incarnation
+  private PartitionLayout layout = PartitionLayout.UNDIVIDED;
 
   Promises(World world) {
     this.world = world;
   }
 
-  void committed(StoredRecord record) {
+  void committed(int partition, StoredRecord record) {
     if (record instanceof JournalRecord.Made made) {
-      types.put(made.incarnation(), made.type());
+      world.require(types.put(made.incarnation(), made.type()) == null, () -> made + " has the number of another");
+      world.require(layout.partitionOf(made.object()) == partition, () -> made + " is in partition " + partition);
+    } else if (record instanceof PartitionLayout next) {
+      world.require(next.version() == layout.version() + 1, () -> next + " follows " + layout);
+      layout = next;
     } else if (record instanceof JournalRecord.SessionEnded ended) {
-      endedSessions.add(ended.session());
+      endedSessions.add(partition + " " + ended.session());
     } else if (record instanceof StoredRecord.Turn turn && Ledger.TYPE.name().equals(types.get(turn.incarnation()))) {
       turn.facts().forEach(fact -> added(((Ledger.LedgerObject.Added) Ledger.TYPE.facts().decode(fact)).id()));
     }
@@ -76,6 +84,24 @@ final class Promises {
   }
 
   boolean hasEnded(String session) {
-    return endedSessions.contains(session);
+    return endedSessions.contains("0 " + session);
+  }
+
+  /** Whether the partition of this object has stored the end of the session. */
+  boolean hasEndedAt(String object, String session) {
+    return endedSessions.contains(layout.partitionOf(object) + " " + session);
+  }
+
+  PartitionLayout layout() {
+    return layout;
+  }
+
+  /** A change was acknowledged whose call said that its client has this item of a queue. */
+  void confirmed(Value item) {
+    confirmedItems.add(item);
+  }
+
+  void got(Value item) {
+    world.require(!confirmedItems.contains(item), () -> item + " has come back, though it was confirmed");
   }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
+import io.holdfast.host.session.SessionLeader;
+import io.holdfast.model.Caller;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -15,7 +18,10 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,9 +37,14 @@ public final class RandomRun {
   /** The last outlasts the time after which hosts take each other for dead. */
   private static final List<Integer> LONGEST_FAULTS_MS = List.of(500, 2_500, 2_500, 2_500, 2_500, 15_000);
   private static final int HEALING_MS = 20_000;
+  private static final int BALANCING_MS = 90_000;
+  private static final int PARTITIONS = 5;
+  private static final int ITEMS = 50;
 
   private enum Fault {
-    KILL, KILL_ALL, STOP, PAUSE, ISOLATE, MUTE, DEAF, CUT_ONE_WIRE, HAND_OVER, SNAPSHOT, NO_DISCOVERY
+    KILL, KILL_ALL, STOP, PAUSE, ISOLATE, MUTE, DEAF, CUT_ONE_WIRE, HAND_OVER, SNAPSHOT, NO_DISCOVERY,
+    /** This and the next: only with partitions. */
+    JOIN, REMOVE
   }
 
   private final SimulatedCluster cluster;
@@ -42,6 +53,9 @@ public final class RandomRun {
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<SimulatedHost> stopping = new ArrayList<>();
   private final List<Fault> faults;
+  private final int partitions;
+  private final String queue;
+  private final Map<String, Value> unconfirmed = new HashMap<>(); // the item that each session has got last
   private final int longestFaultMs;
   private final int patienceMs; // after at most this, a client gives up on its connection
   private boolean isOver;
@@ -52,7 +66,10 @@ public final class RandomRun {
     world = cluster.world;
     promises = cluster.promises;
     // Each run has a character of its own. A mix of everything would seldom repeat what one race needs.
-    faults = Stream.generate(() -> world.any(List.of(Fault.values()))).limit(2 + world.random.nextInt(3)).toList();
+    partitions = promises.layout().count();
+    List<Fault> possible = List.copyOf(EnumSet.range(Fault.KILL, partitions > 1 ? Fault.REMOVE : Fault.NO_DISCOVERY));
+    faults = Stream.generate(() -> world.any(possible)).limit(2 + world.random.nextInt(3)).toList();
+    queue = cluster.nameIn(world.random.nextInt(partitions), "jobs");
     longestFaultMs = world.any(LONGEST_FAULTS_MS);
     patienceMs = world.any(List.of(500, 60_000));
   }
@@ -63,10 +80,21 @@ public final class RandomRun {
    * @throws AssertionError if a promise was broken
    */
   public static List<String> of(long seed) {
-    return SimulatedCluster.run(seed, cluster -> new RandomRun(cluster).run());
+    return SimulatedCluster.run(seed, 1, cluster -> new RandomRun(cluster).run());
+  }
+
+  /** The same with several partitions, while hosts join and are removed. */
+  public static List<String> withPartitions(long seed) {
+    return SimulatedCluster.run(seed, PARTITIONS, cluster -> new RandomRun(cluster).run());
   }
 
   private void run() {
+    cluster.create("queue", queue);
+    world.await("the items", cluster.leader().call(Caller.anonymous(), queue, "put_many",
+        Value.from(IntStream.range(0, ITEMS).boxed().toList())));
+    if (partitions > 1 && world.random.nextBoolean()) {
+      cluster.join();
+    }
     for (long leaseMs : LEASES_MS) {
       SimulatedClient client = new SimulatedClient(cluster, "client" + clients.size(), leaseMs);
       clients.add(client);
@@ -109,19 +137,31 @@ public final class RandomRun {
   }
 
   private Future<?> call(SimulatedClient client, String id) {
-    if (client.isConnected() && promises.hasEnded(client.session())) {
+    Value name = Value.of(id);
+    Value ledger = Value.of(cluster.ledger);
+    String courier = "courier/" + world.random.nextInt(3);
+    String session = client.isConnected() ? client.session() : null;
+    int kind = world.random.nextInt(12);
+    if (promises.hasEndedAt(kind < 5 ? cluster.ledger : courier, session)) {
       promises.neverRuns(id, "its session had ended before");
     }
-    Value name = Value.of(id);
-    String courier = "courier/" + world.random.nextInt(3);
-    return switch (world.random.nextInt(10)) {
-      case 0, 1 -> change(id, client.call(Ledger.NAME, "add", name), promises::acknowledged);
-      case 2, 3, 4 -> change(id, client.call(Ledger.NAME, "add_if_even", name,
+    return switch (kind) {
+      case 0, 1 -> change(id, client.call(cluster.ledger, "add", name), promises::acknowledged).onSuccess(added -> {
+        if (session != null && session.equals(client.session()) && unconfirmed.containsKey(session)) {
+          promises.confirmed(unconfirmed.remove(session));
+        }
+      });
+      case 2, 3, 4 -> change(id, client.call(cluster.ledger, "add_if_even", name,
           Value.of(world.random.nextBoolean() ? 0 : 300)), promises::acknowledged);
-      case 5 -> change(id, client.call(courier, "bring", name, Value.of(world.random.nextInt(3))), promises::sent);
-      case 6 -> change(id, client.call(courier, "bring_if_even", name), promises::sent);
-      case 7 -> client.call("", "create", Value.of("counter"), Value.of("counter-" + calls % 5))
+      case 5 -> change(id, client.call(courier, "bring", ledger, name, Value.of(world.random.nextInt(3))),
+          promises::sent);
+      case 6 -> change(id, client.call(courier, "bring_if_even", ledger, name), promises::sent);
+      case 7 -> client.call("", "create", Value.of("counter"), Value.of("{" + calls % 5 + "}counter"))
           .onFailure(e -> requireExpected(id, e));
+      case 8, 9 -> client.call(queue, "get_nowait").onSuccess(item -> {
+        promises.got(item);
+        unconfirmed.put(client.session(), item);
+      });
       default -> read(client);
     };
   }
@@ -137,7 +177,7 @@ public final class RandomRun {
 
   private Future<?> read(SimulatedClient client) {
     int size = promises.ledger().size();
-    return client.call(Ledger.NAME, "size").onSuccess(read -> promises.read(size, ((IntValue) read).value()))
+    return client.call(cluster.ledger, "size").onSuccess(read -> promises.read(size, ((IntValue) read).value()))
         .onFailure(e -> requireExpected("a read", e));
   }
 
@@ -162,7 +202,8 @@ public final class RandomRun {
   // ---------------------------------------------------------------- faults
 
   private void strike(Fault fault) {
-    SimulatedHost victim = world.random.nextBoolean() ? cluster.leader() : world.any(cluster.hosts());
+    int partition = world.random.nextInt(partitions);
+    SimulatedHost victim = world.random.nextBoolean() ? cluster.leader(partition) : world.any(cluster.hosts());
     Wire wire = world.random.nextBoolean() ? Wire.HOLDS : Wire.DROPS;
     SimulatedNetwork network = cluster.network;
     world.note("FAULT " + fault + " of " + victim + "; a wire " + wire);
@@ -177,8 +218,16 @@ public final class RandomRun {
       case DEAF -> others.forEach(other -> network.set(other, victim.machine, wire));
       case CUT_ONE_WIRE -> network.set(victim.machine, world.any(others.boxed().toList()), wire);
       case HAND_OVER -> cluster.leader().ready().onSuccess(ready -> cluster.leader().ask(Host::handOver));
-      case SNAPSHOT -> cluster.hosts().get(victim.machine % SimulatedCluster.VOTERS).log.snapshot();
+      case SNAPSHOT -> cluster.consensus(partition).logs.values().stream().filter(log -> log.host == victim)
+          .forEach(SimulatedLog::snapshot);
       case NO_DISCOVERY -> network.blockDiscovery();
+      case JOIN -> {
+        if (cluster.hosts().size() < SimulatedCluster.MACHINES) {
+          cluster.join();
+        }
+      }
+      case REMOVE -> victim.ready().onSuccess(ready -> cluster.command(victim, "cluster_remove",
+          Value.of(String.valueOf(world.random.nextInt(2)))));
       default -> throw new AssertionError(fault);
     }
   }
@@ -211,9 +260,23 @@ public final class RandomRun {
     for (SimulatedHost host : cluster.hosts()) {
       int before = promises.ledger().size();
       List<String> all = ((ListValue) world.await("the ledger at " + host, cluster.client(host, 60_000)
-          .call(Ledger.NAME, "all"))).items().stream().map(id -> ((StringValue) id).value()).toList();
+          .call(cluster.ledger, "all"))).items().stream().map(id -> ((StringValue) id).value()).toList();
       promises.read(before, all.size());
       assertThat(all).as("the ledger at " + host).isEqualTo(promises.ledger().subList(0, all.size()));
     }
+    if (partitions > 1) {
+      auditPartitions();
+    }
+  }
+
+  private void auditPartitions() {
+    world.run(SessionLeader.LONGEST_SILENCE_MS + 2_000); // until the sessions of lost hosts have ended
+    cluster.awaitBalance(cluster.hosts().stream().filter(host -> host.log != null
+        && !promises.layout().retired().contains(host.log.id())).map(host -> host.machine).toList(), BALANCING_MS);
+    Future<Value> rest = cluster.leader().call(Caller.anonymous(), queue, "get_many", Value.of(ITEMS), Value.of(0));
+    if (!(world.failureOf(rest) instanceof Empty)) {
+      ((ListValue) rest.result()).items().forEach(promises::got);
+    }
+    world.run(1);
   }
 }

@@ -285,7 +285,7 @@ class SessionsAndPlacesScriptsTest {
 
   @Test
   void aHostThatWasPausedItselfTakesNobodyForDead() {
-    List<String> transcript = SimulatedCluster.run(Seeds.of(1), cluster -> {
+    List<String> transcript = SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
       cluster.hosts().forEach(host -> host.pause(true));
       cluster.world.run(60_000);
       cluster.hosts().forEach(host -> host.pause(false));
@@ -296,7 +296,7 @@ class SessionsAndPlacesScriptsTest {
 
   @Test
   void callsThatWaitForALeaderAreBounded() {
-    SimulatedCluster.run(Seeds.of(1), cluster -> {
+    SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
       SimulatedHost at = cluster.follower();
       cluster.consensus.holdElections(true);
       cluster.leader().kill();

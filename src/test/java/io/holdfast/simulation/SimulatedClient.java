@@ -193,7 +193,12 @@ final class SimulatedClient {
       sent.sentIn.add(String.valueOf(session));
       PromisedCall call = new PromisedCall(CallTarget.of(sent.object), sent.operation,
           Arguments.positional(sent.arguments), session == null ? Caller.anonymous()
-              : new Caller(session, name, number, number));
+              : new Caller(session, name, number, number)) {
+        @Override
+        public boolean confirms() {
+          return true;
+        }
+      };
       call.answer().onComplete(outcome -> tell(() -> answer(isRepeat && saysNothingOfEarlier(outcome.cause())
           ? Future.failedFuture(new Unknown(outcome.cause().toString())) : outcome)));
       at.entrance.execute(() -> {

@@ -4,32 +4,68 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
+import io.holdfast.journal.write.VoterIds;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Three voters and a host without a vote, with a {@link Ledger}. */
+/** Three voters and a host without a data directory, with a {@link Ledger}. Two more hosts may join. */
 final class SimulatedCluster {
   static final int VOTERS = 3;
-  static final int MACHINES = VOTERS + 1;
+  static final int MACHINES = VOTERS + 3;
+  /** Shorter than the longest faults. */
+  static final int REPLACE_AFTER_MS = 12_000;
   private static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants", 10);
   private static final int SHOWN_LINES = 150;
 
   final World world;
   final SimulatedNetwork network;
   final Promises promises;
-  final Consensus consensus;
-  private final SimulatedHost[] hosts = new SimulatedHost[MACHINES];
+  final Consensus consensus; // of partition 0
+  /** The name of the ledger. */
+  final String ledger;
+  private final int partitions;
+  private final List<Consensus> logs = new ArrayList<>();
+  private final List<Map<Integer, SimulatedLog.Files>> disks = new ArrayList<>();
+  private final List<SimulatedHost> hosts = new ArrayList<>(); // by their machines
   private int starts;
 
-  private SimulatedCluster(long seed) {
+  private SimulatedCluster(long seed, int partitions) {
+    this.partitions = partitions;
     world = new World(seed);
     network = new SimulatedNetwork(world, MACHINES);
     promises = new Promises(world);
-    consensus = new Consensus(world, network, VOTERS, promises::committed);
+    ledger = partitions == 1 ? Ledger.NAME : "{" + world.random.nextInt(100) + "}" + Ledger.NAME;
+    consensus = consensus(0);
+    consensus.voters = IntStream.range(0, VOTERS).mapToObj(String::valueOf).toList();
+    for (int machine = 0; machine < MACHINES; machine++) {
+      disks.add(new TreeMap<>(machine == VOTERS ? Map.of()
+          : Map.of(0, new SimulatedLog.Files(String.valueOf(machine), machine < VOTERS ? consensus.voters : null))));
+    }
+  }
+
+  Consensus consensus(int partition) {
+    while (logs.size() <= partition) {
+      int next = logs.size();
+      logs.add(new Consensus(world, network, next, record -> promises.committed(next, record)));
+    }
+    return logs.get(partition);
+  }
+
+  /** The files of each partition; none if the machine has no data directory. */
+  Map<Integer, SimulatedLog.Files> disk(int machine) {
+    return disks.get(machine);
   }
 
   /**
@@ -38,8 +74,8 @@ final class SimulatedCluster {
    * @return what has happened
    * @throws AssertionError with the seed and the end of what has happened
    */
-  static List<String> run(long seed, Consumer<SimulatedCluster> script) {
-    SimulatedCluster cluster = new SimulatedCluster(seed);
+  static List<String> run(long seed, int partitions, Consumer<SimulatedCluster> script) {
+    SimulatedCluster cluster = new SimulatedCluster(seed, partitions);
     List<String> transcript = cluster.world.transcript();
     try {
       SimulationThread.run(cluster::logged, () -> {
@@ -56,7 +92,11 @@ final class SimulatedCluster {
 
   /** Runs the steps with several seeds, which vary the order of all other events. */
   static void script(Consumer<SimulatedCluster> steps) {
-    LongStream.range(0, SEEDS_OF_A_SCRIPT).forEach(seed -> run(Seeds.of(seed), steps));
+    script(1, steps);
+  }
+
+  static void script(int partitions, Consumer<SimulatedCluster> steps) {
+    LongStream.range(0, SEEDS_OF_A_SCRIPT).forEach(seed -> run(Seeds.of(seed), partitions, steps));
   }
 
   private void logged(String line, boolean isError) {
@@ -65,34 +105,43 @@ final class SimulatedCluster {
   }
 
   private void begin() {
-    IntStream.range(0, MACHINES).forEach(this::start);
+    IntStream.rangeClosed(0, VOTERS).forEach(this::start);
     world.afterEachEvent(this::checkLeaders);
     hosts().forEach(host -> world.await("the start of " + host, host.ready()));
     settle();
-    create(Ledger.TYPE.name(), Ledger.NAME);
+    create(Ledger.TYPE.name(), ledger);
   }
 
   /** A host runs calls only in a term in which it was elected. So no term has two leaders. */
   private void checkLeaders() {
     for (SimulatedHost host : hosts) {
-      if (host.role() instanceof Role.Leader leader) {
-        long term = leader.term().number();
-        world.require(consensus.electedIn(term) == host.log, () -> host + " leads in term " + term + ", unelected");
+      for (Consensus log : logs) {
+        if (host.role(log.partition) instanceof Role.Leader leader) {
+          long term = leader.term().number();
+          world.require(log.electedIn(term).host == host, () -> host + " leads in term " + term + ", unelected");
+        }
       }
     }
   }
 
   SimulatedHost start(int machine) {
-    SimulatedHost host = new SimulatedHost(world, machine, "host" + machine + "-" + ++starts,
-        machine < VOTERS ? consensus : null);
+    SimulatedHost host = new SimulatedHost(this, machine, "host" + machine + "-" + ++starts);
     world.note(host + " starts");
-    hosts[machine] = host;
-    host.start(network);
+    if (machine == hosts.size()) {
+      hosts.add(host);
+    }
+    hosts.set(machine, host);
+    host.start(network, partitions);
     return host;
   }
 
+  /** Starts a host on the next machine. */
+  SimulatedHost join() {
+    return start(hosts.size());
+  }
+
   List<SimulatedHost> hosts() {
-    return List.of(hosts);
+    return List.copyOf(hosts);
   }
 
   /** It may be paused, or have died a moment ago: a client cannot know. */
@@ -103,22 +152,68 @@ final class SimulatedCluster {
 
   /** The latest that was elected; any voter if there is none now. */
   SimulatedHost leader() {
-    return consensus.leader() == null ? hosts[world.random.nextInt(VOTERS)] : consensus.leader().host;
+    return leader(0);
+  }
+
+  SimulatedHost leader(int partition) {
+    SimulatedLog elected = consensus(partition).leader();
+    return elected == null ? hosts.get(world.random.nextInt(VOTERS)) : elected.host;
+  }
+
+  /** The first name with this end that is in that partition. */
+  String nameIn(int partition, String end) {
+    return IntStream.iterate(0, tag -> tag + 1).mapToObj(tag -> "{" + tag + "}" + end)
+        .filter(name -> promises.layout().partitionOf(name) == partition).findFirst().orElseThrow();
   }
 
   SimulatedHost follower() {
-    return hosts[(leader().machine + 1) % VOTERS];
+    return hosts.get((leader().machine + 1) % VOTERS);
   }
 
   SimulatedHost withoutVote() {
-    return hosts[VOTERS];
+    return hosts.get(VOTERS);
   }
 
-  /** Runs until the latest leader serves, and all hosts that run follow it. */
+  /** Runs until the latest leader of each partition serves, and all hosts that run follow it. */
   void settle() {
-    world.until("all hosts follow the leader", 10_000, () -> consensus.leader() != null
-        && leader().role() instanceof Role.Leader && hosts().stream().allMatch(host -> !host.runs() || host == leader()
-            || host.role().equals(new Role.Follower(leader().nodeId))));
+    world.until("all hosts follow the leaders", 10_000, () -> IntStream.range(0, promises.layout().count())
+        .allMatch(this::isSettled));
+  }
+
+  private boolean isSettled(int partition) {
+    SimulatedLog elected = consensus(partition).leader();
+    return elected != null && elected.host.role(partition) instanceof Role.Leader && hosts.stream().allMatch(host ->
+        !host.runs() || host == elected.host || new Role.Follower(elected.host.nodeId).equals(host.role(partition)));
+  }
+
+  /** Runs until these machines, and no others, keep three copies of each partition, and share copies and leads. */
+  void awaitBalance(List<Integer> machines, long mostMs) {
+    long[] lookedMs = {0};
+    world.until("the partitions are spread evenly over " + machines, mostMs, () -> {
+      boolean looks = world.nowMs() >= lookedMs[0] + 100;
+      lookedMs[0] = looks ? world.nowMs() : lookedMs[0];
+      return looks && isBalanced(machines.stream().map(String::valueOf).toList());
+    });
+  }
+
+  private boolean isBalanced(List<String> ids) {
+    List<String> copies = logs.stream().flatMap(log -> log.voters.stream()).map(VoterIds::hostOf).toList();
+    List<String> leads = logs.stream().filter(log -> isSettled(log.partition))
+        .map(log -> VoterIds.hostOf(log.leader().id())).toList();
+    return logs.stream().allMatch(log -> log.voters.size() == Math.min(VOTERS, ids.size())) && ids.containsAll(copies)
+        && leads.size() == logs.size() && isEven(copies, ids) && isEven(leads, ids) && hosts.stream().allMatch(host ->
+            !host.runs() || disk(host.machine).keySet().stream().allMatch(partition -> partition == 0
+                || consensus(partition).voters.stream().anyMatch(voter -> voter.startsWith(host.machine + "/"))));
+  }
+
+  private static boolean isEven(List<String> all, List<String> ids) {
+    IntSummaryStatistics each = ids.stream().mapToInt(id -> Collections.frequency(all, id)).summaryStatistics();
+    return each.getMax() - each.getMin() <= 1;
+  }
+
+  /** Has that host run one of the host's own operations. */
+  Future<Value> command(SimulatedHost at, String operation, Value... arguments) {
+    return at.call(Caller.anonymous(), "", operation, arguments);
   }
 
   /** Has the leader hand over, and waits until all follow the next. */

@@ -37,7 +37,7 @@ final class SimulatedHost {
   final SimulatedThread core;
   /** Where the calls of its clients arrive. */
   final SimulatedThread entrance;
-  final SimulatedLog log; // null if it has no vote
+  final SimulatedLog log; // of partition 0; null if it has no data directory
   private final World world;
   private final List<SimulatedThread> threads = new ArrayList<>();
   private final Promise<Host> ready = Promise.promise();
@@ -45,25 +45,30 @@ final class SimulatedHost {
   private boolean isPaused;
   private boolean isDead;
 
-  /** @param consensus null for a host without a vote */
-  SimulatedHost(World world, int machine, String nodeId, Consensus consensus) {
-    this.world = world;
+  SimulatedHost(SimulatedCluster cluster, int machine, String nodeId) {
+    world = cluster.world;
     this.machine = machine;
     this.nodeId = nodeId;
     core = thread();
     entrance = thread();
-    log = consensus == null ? null : new SimulatedLog(world, consensus, this);
+    log = cluster.disk(machine).isEmpty() ? null : new SimulatedLog(cluster, 0, this);
   }
 
   SimulatedThread thread() {
     SimulatedThread thread = new SimulatedThread(world);
     threads.add(thread);
+    if (isDead) {
+      thread.kill();
+    } else if (isPaused) {
+      thread.hold();
+    }
     return thread;
   }
 
-  void start(SimulatedNetwork network) {
+  void start(SimulatedNetwork network, int partitions) {
     Vertx vertx = vertx();
-    HostOptions options = new HostOptions().addType(Ledger.TYPE);
+    HostOptions options = new HostOptions().addType(Ledger.TYPE).setPartitions(partitions)
+        .setReplaceAfterMs(SimulatedCluster.REPLACE_AFTER_MS);
     if (log != null) {
       options.setJournal(log);
     }
@@ -94,7 +99,12 @@ final class SimulatedHost {
 
   /** Null before it starts. */
   Role role() {
-    return host == null ? null : host.role().orElseThrow();
+    return role(0);
+  }
+
+  /** Null before it knows the partition. */
+  Role role(int partition) {
+    return host == null ? null : host.role(partition).orElse(null);
   }
 
   Future<Host> ready() {

@@ -7,6 +7,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.DiskRoom;
@@ -16,8 +17,10 @@ import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  */
 final class SimulatedLog implements ReplicatedLog {
   private static final String FOLLOWS = "this host does not lead now";
+  private static final int USUAL_CATCH_UP_US = 100_000;
   private static final long MOST_WAITING_BYTES = 1 << 20;
 
   final SimulatedHost host;
@@ -34,32 +38,54 @@ final class SimulatedLog implements ReplicatedLog {
   /** Then it reports that a hand-over has failed, though it has worked. */
   boolean missesNextLeader;
   private final World world;
+  private final SimulatedCluster cluster;
   private final Consensus consensus;
+  private final Files files;
+  private final String id;
+  private final Map<Integer, SimulatedLog> partitions = new TreeMap<>();
+  private final Set<Integer> stored;
   private final SimulatedThread elections;
   private final DiskRoom room = new DiskRoom(() -> Long.MAX_VALUE, () -> 0, 0);
-  private LogHead head = new LogHead(Protocol.OWN.least(), 1);
+  private final LogHead head = new LogHead(Protocol.OWN.least(), 1);
   private Replica replica; // null unless it is open
   private Term term; // these two are null unless it believes that it leads
   private LeaderTerm journal;
+  private boolean isVoter;
   private boolean forgets;
   private int applied = -1; // -1 until it has read the snapshot
 
-  SimulatedLog(World world, Consensus consensus, SimulatedHost host) {
-    this.world = world;
-    this.consensus = consensus;
+  /** What outlasts a process: the name of a voter, and the voters that it has heard of; null before it has a log. */
+  static final class Files {
+    private final String voter;
+    private List<String> voters;
+
+    Files(String voter, List<String> voters) {
+      this.voter = voter;
+      this.voters = voters;
+    }
+  }
+
+  SimulatedLog(SimulatedCluster cluster, int partition, SimulatedHost host) {
+    this.cluster = cluster;
     this.host = host;
+    world = cluster.world;
+    consensus = cluster.consensus(partition);
+    files = cluster.disk(host.machine).get(partition);
+    id = files.voter;
+    isVoter = files.voters != null;
+    stored = Set.copyOf(cluster.disk(host.machine).keySet().stream().filter(other -> other > 0).toList());
     elections = host.thread();
     applier = host.thread();
   }
 
   boolean isOpen() {
-    return replica != null && !host.isDead();
+    return replica != null && isVoter && !host.isDead();
   }
 
   @Override
   public Future<Void> start(Replica restored) {
     replica = restored;
-    consensus.voters[host.machine] = this;
+    consensus.logs.put(id, this);
     return Future.succeededFuture();
   }
 
@@ -69,6 +95,7 @@ final class SimulatedLog implements ReplicatedLog {
       journal.end("the host has stopped");
     }
     replica = null;
+    partitions.values().forEach(SimulatedLog::close);
     return Future.succeededFuture();
   }
 
@@ -79,6 +106,9 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   void heartbeat() {
+    if (consensus.follows(this)) {
+      files.voters = consensus.voters;
+    }
     if (term != null && !isLeader()) {
       Term over = term;
       world.after(world.random.nextInt(world.random.nextBoolean() ? 5 : Consensus.ELECTION_MS),
@@ -102,7 +132,8 @@ final class SimulatedLog implements ReplicatedLog {
     }
     if (isLeader()) {
       long number = consensus.term();
-      head = consensus.headAfter(head);
+      consensus.continueIn(head);
+      files.voters = consensus.voters;
       term = new Term(number, List.of());
       journal = new LeaderTerm(head, submission -> new RecordQueue(applier, Runnable::run, submission, room, number,
           head, MOST_WAITING_BYTES), entry -> consensus.submit(number, entry), () -> world.nowUs() * 1_000,
@@ -121,7 +152,7 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   private void stepDown(Term over) {
-    if (term != over || !isOpen()) {
+    if (over == null || term != over || !isOpen()) {
       return;
     }
     world.note(host + " steps down");
@@ -229,7 +260,7 @@ final class SimulatedLog implements ReplicatedLog {
 
   @Override
   public boolean isCurrent() {
-    return applied == consensus.entries.size();
+    return applied == consensus.entries.size() && consensus.voters.contains(id);
   }
 
   @Override
@@ -249,23 +280,23 @@ final class SimulatedLog implements ReplicatedLog {
   @Override
   public Future<Void> handOver(String voter) {
     return confirmRead().compose(stored -> elections.scheduler().ask(() -> isLeader()
-        && consensus.transfer(this, consensus.voters[Integer.parseInt(voter)]) ? Future.<Void>succeededFuture()
+        && consensus.transfer(this, consensus.logs.get(voter)) ? Future.<Void>succeededFuture()
             : Future.<Void>failedFuture(new Unavailable("the voters refused")))).onSuccess(moved -> heartbeat())
         .compose(moved -> !missesNextLeader ? Future.succeededFuture() : Future.future(late ->
             elections.scheduler().after(3_000, () -> late.fail(new Unavailable("the voters chose nobody yet")))));
   }
 
-  // ---------------------------------------------------------------- the voters, which never change
+  // ---------------------------------------------------------------- the voters
 
   @Override
   public List<Voter> voters() {
-    return IntStream.range(0, consensus.voters.length).mapToObj(machine -> new Voter(String.valueOf(machine),
-        hasOwner() && consensus.leader().host.machine == machine, consensus.entries.size())).toList();
+    return !isVoter ? List.of() : files.voters.stream().map(voter -> new Voter(voter,
+        hasOwner() && consensus.leader().id.equals(voter), consensus.entries.size())).toList();
   }
 
   @Override
   public String id() {
-    return String.valueOf(host.machine);
+    return id;
   }
 
   @Override
@@ -290,12 +321,12 @@ final class SimulatedLog implements ReplicatedLog {
 
   @Override
   public boolean isVoter() {
-    return true;
+    return isVoter;
   }
 
   @Override
   public boolean hasVoted() {
-    return true;
+    return files.voters != null && !files.voters.isEmpty();
   }
 
   @Override
@@ -309,17 +340,82 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   @Override
-  public Future<Void> begin(String cluster, List<String> voters) {
-    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
+  public Future<Void> begin(String name, List<String> first) {
+    return applier.scheduler().ask(() -> {
+      world.require(first.isEmpty() || consensus.voters.isEmpty() || consensus.voters.contains(id),
+          () -> id + " begins a log that has other voters");
+      if (consensus.voters.isEmpty()) {
+        consensus.voters = first;
+      }
+      files.voters = files.voters == null ? first : files.voters;
+      isVoter = true;
+      return Future.succeededFuture();
+    });
   }
 
   @Override
-  public Future<Void> setVoters(List<String> voters) {
-    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
+  public Future<Void> setVoters(List<String> next) {
+    return Future.future(done -> elections.scheduler().after(world.delayUs(USUAL_CATCH_UP_US) / 1_000, () -> {
+      if (term == null || !isLeader() || !consensus.setVoters(this, next)) {
+        done.fail(new Unavailable("the voters refused"));
+      } else {
+        files.voters = consensus.voters;
+        applier.execute(done::complete);
+      }
+    }));
   }
 
   @Override
   public Future<Void> leave() {
-    throw new UnsupportedOperationException("the voters of a simulation never change; test that with real hosts");
+    return applier.scheduler().ask(() -> {
+      stepDown(term);
+      isVoter = false;
+      return applier.scheduler().ask(() -> {
+        Optional.ofNullable(replica).ifPresent(Replica::begin);
+        applied = -1;
+        return Future.succeededFuture();
+      });
+    });
+  }
+
+  // ---------------------------------------------------------------- partitions
+
+  /** Null if this host has not opened it. */
+  SimulatedLog ofPartition(int partition) {
+    return partition == 0 ? this : partitions.get(partition);
+  }
+
+  @Override
+  public void divide(int partition, PartitionLayout layout) {
+    head.divide(partition, layout);
+  }
+
+  @Override
+  public long bytes() {
+    return consensus.entries.size();
+  }
+
+  @Override
+  public Set<Integer> storedPartitions() {
+    return stored;
+  }
+
+  @Override
+  public Future<ReplicatedLog> openPartition(int partition, String name, String voter) {
+    return applier.scheduler().ask(() -> {
+      cluster.disk(host.machine).putIfAbsent(partition, new Files(voter, null));
+      partitions.put(partition, new SimulatedLog(cluster, partition, host));
+      return Future.succeededFuture(partitions.get(partition));
+    });
+  }
+
+  @Override
+  public Future<Void> delete() {
+    return close().compose(closed -> applier.scheduler().ask(() -> {
+      world.require(!consensus.voters.contains(id), () -> id + " is deleted, though it votes");
+      cluster.disk(host.machine).remove(consensus.partition);
+      host.log.partitions.remove(consensus.partition);
+      return Future.succeededFuture();
+    }));
   }
 }

@@ -141,6 +141,7 @@ final class SimulatedNetwork {
       arrivals[to.host.machine] = Math.max(arrivals[to.host.machine], world.nowUs() + world.delayUs(USUAL_DELAY_US));
       world.afterUs(arrivals[to.host.machine] - world.nowUs(), () -> to.host.core.execute(() -> {
         if (to.receiver != null) {
+          world.steps++;
           to.receiver.accept(host.nodeId, message);
         }
       }));

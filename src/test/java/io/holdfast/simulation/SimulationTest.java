@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.kit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,10 +18,20 @@ class SimulationTest {
 
   @Test
   void noSeedBreaksAPromise() {
+    assertNoFindings(SEEDS, RandomRun::of);
+  }
+
+  /** Such a run takes four times as long. */
+  @Test
+  void noSeedBreaksAPromiseWithPartitions() {
+    assertNoFindings((SEEDS + 4) / 5, RandomRun::withPartitions);
+  }
+
+  private static void assertNoFindings(int seeds, LongConsumer run) {
     List<String> findings = new ArrayList<>();
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+    for (long seed = FIRST; seed < FIRST + seeds; seed++) {
       try {
-        RandomRun.of(seed);
+        run.accept(seed);
       } catch (AssertionError finding) {
         findings.add(findings.isEmpty() ? finding.getMessage() : finding.getMessage().lines().findFirst().orElse(""));
       }
@@ -32,6 +43,9 @@ class SimulationTest {
   void aSeedReplaysExactly() {
     for (long seed = FIRST; seed < FIRST + 20; seed++) {
       assertThat(RandomRun.of(seed)).as("seed %d", seed).isEqualTo(RandomRun.of(seed)).hasSizeGreaterThan(50);
+    }
+    for (long seed = FIRST; seed < FIRST + 5; seed++) {
+      assertThat(RandomRun.withPartitions(seed)).as("seed %d", seed).isEqualTo(RandomRun.withPartitions(seed));
     }
   }
 }

@@ -23,6 +23,8 @@ final class World {
   }
 
   final Random random;
+  /** How many messages have arrived and entries were stored, so that a script can strike between any two. */
+  long steps;
   SimulatedThread running; // null between the tasks of hosts
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final List<String> transcript = new ArrayList<>();

@@ -3,12 +3,13 @@ package io.holdfast.host.cluster;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
-import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.HostOperations.PartitionCopy;
+import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,27 +30,28 @@ public final class ClusterControl {
   /** In place of what the status says about votes. */
   private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
       + "host, and is lost with it.";
-  /** Is answered when a host runs the objects. The one that has the votes still reads the log and meets the others. */
-  private static final String SERVES = "owner.decides";
   private static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
 
   private final Leadership leadership;
   private final Peers peers;
   private final Voters voters;
   private final Succession succession;
-  private final Forwarder forwarder;
+  private final PartitionCore first;
+  private final Layouts layouts;
+  private final Division division;
+  private final Balancer balancer;
   private final Scheduler clock;
 
-  ClusterControl(Leadership leadership, Peers peers, Voters voters, Succession succession, Forwarder forwarder,
-      NodeLink link, Scheduler clock) {
-    this.leadership = leadership;
-    this.peers = peers;
-    this.voters = voters;
-    this.succession = succession;
-    this.forwarder = forwarder;
-    this.clock = clock;
-    link.answer(SERVES, (from, said) -> leadership.serving() != null ? Future.succeededFuture(Value.none())
-        : Future.failedFuture(NodeLink.ELSEWHERE));
+  ClusterControl(PartitionCore first, PartitionCore.Node node, Division division, Balancer balancer) {
+    this.first = first;
+    this.division = division;
+    this.balancer = balancer;
+    leadership = first.leadership;
+    voters = first.voters;
+    succession = first.succession;
+    peers = node.peers();
+    layouts = node.layouts();
+    clock = node.clock();
   }
 
   /** Whether this node has the log, and so knows all voters. */
@@ -89,6 +91,18 @@ public final class ClusterControl {
     return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
   }
 
+  private boolean isDivided() {
+    return layouts.current().isDivided();
+  }
+
+  /** See {@link HostOperations#partitions}. */
+  public List<PartitionStatus> partitions() {
+    return !isDivided() ? List.of() : balancer.placement().groups().stream().map(group -> new PartitionStatus(
+        group.partition(), Optional.ofNullable(group.leader()), group.seats().stream().map(seat -> new PartitionCopy(
+            seat.host(), seat.works(), Optional.of(seat.behind()).filter(behind -> behind >= 0))).toList(),
+        group.objects(), group.bytes(), group.spare())).toList();
+  }
+
   /** All hosts, and the voters that are away. */
   private List<ClusterHost> hosts() {
     Optional<String> owner = owner();
@@ -112,6 +126,10 @@ public final class ClusterControl {
             behind(voter, last), gone.map(Peer::version).orElse("")));
       }
     }
+    partitions().stream().flatMap(partition -> partition.copies().stream()).map(PartitionCopy::host).distinct()
+        .filter(id -> hosts.stream().noneMatch(host -> host.id().equals(id))).toList().forEach(id -> hosts.add(
+            new ClusterHost(id, "", peers.away(id).map(Peer::address).orElse(""), false, false, false, Optional.empty(),
+                peers.away(id).map(Peer::version).orElse(""))));
     hosts.sort(Comparator.comparing(ClusterHost::address).thenComparing(ClusterHost::id));
     return hosts;
   }
@@ -170,13 +188,19 @@ public final class ClusterControl {
 
   // ---------------------------------------------------------------- changes
 
+  /** See {@link HostOperations#clusterPartitions}. */
+  public Future<Integer> divide(int count) {
+    return clock.ask(() -> division.change(() -> division.divided(count))).map(count);
+  }
+
   public Future<String> add(String name) {
     return clock.ask(() -> {
       ClusterHost host = find(hosts(), name);
       if (!host.present()) {
         throw new BadArguments(shown(host) + " is not in the cluster now; start it first");
       }
-      return voters.add(host.node()).map(host.id());
+      return (isDivided() ? balancer.welcome(host.id()) : voters.change(() -> voters.giveVote(host.node())))
+          .map(host.id());
     });
   }
 
@@ -184,8 +208,11 @@ public final class ClusterControl {
     return clock.ask(() -> {
       List<ClusterHost> hosts = hosts();
       ClusterHost host = find(hosts, name);
+      if (isDivided()) {
+        return balancer.retire(host.id()).map(host.id());
+      }
       requireRemovable(hosts, host);
-      return voters.remove(host.id()).map(host.id());
+      return voters.change(() -> voters.remove(host.id())).map(host.id());
     });
   }
 
@@ -223,7 +250,7 @@ public final class ClusterControl {
         throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
       }
       // The log of this host may hear of the next leader later than its link, or give up just before that one wins.
-      return succession.handOver(next.id()).transform(voted -> forwarder.ask(SERVES).compose(serves ->
+      return succession.handOver(next.id()).transform(voted -> first.whenLed().compose(serves ->
           voted.succeeded() || next.node().equals(leadership.leader()) ? Future.succeededFuture(next.id())
               : Future.failedFuture(new Unavailable((leadership.serving() != null ? "the objects stay where they are: "
                   : "another host has taken the objects: ") + voted.cause().getMessage()))));

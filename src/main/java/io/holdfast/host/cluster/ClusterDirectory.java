@@ -12,88 +12,83 @@ import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
-import io.holdfast.host.objects.Missing;
-import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.host.objects.PartitionEvents;
+import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.SessionTable;
-import io.holdfast.journal.Replica;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
-import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.object.Clock;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The directory of a node in a cluster, and the entry to its core. The core has one state, the {@link Role}, and one
- * thread, that of the {@link Scheduler}. It reaches the world through four interfaces: that one, {@link ReplicatedLog},
- * {@link Membership} and {@link Transport}. So a simulation can run it as it is.
+ * The directory of a node in a cluster, and the entry to its core. The core has one state for each partition, the
+ * {@link Role}, and one thread, that of the {@link Scheduler}. It reaches the world through four interfaces: that one,
+ * {@link ReplicatedLog}, {@link Membership} and {@link Transport}. So a simulation can run it as it is.
  */
 @ApiStatus.Internal
 public final class ClusterDirectory implements Directory {
-  private static final Logger logger = LoggerFactory.getLogger(ClusterDirectory.class);
   private static final String NEEDED = "name.needed";
   private static final long LOOK_WHILE_STARTING_MS = 50;
-  /** After so many looks, a leader that cannot store changes tries to hand over again. */
-  private static final int LOOKS_TO_RELIEVE = 2;
 
-  private final ReplicatedLog log; // null if this node cannot vote
+  private final ReplicatedLog log; // of partition 0; null if this node cannot vote
   private final Membership members;
   private final Scheduler clock;
   private final HostOptions options;
-  private final Leadership leadership;
-  private final ObjectPlaces places;
+  private final Leadership leadership; // in partition 0
   private final NodeLink link;
   private final Peers peers;
-  private final Voters voters;
+  private final Layouts layouts;
   private final OldestLeads oldest; // null if this node can vote
-  private final Forwarder forwarder;
   private final Promise<Void> ready = Promise.promise();
-  private Clock.Timer looks = () -> { };
+  private final List<Runnable> atStop = new ArrayList<>();
   private Parts local; // this and the rest: set by connect
-  private ClusterNames names;
+  private PartitionCores cores;
+  private FirstVoters firstVoters;
   private LeaderSessions leaderSessions;
   private FollowerSessions followerSessions;
-  private Succession succession;
+  private SessionChecks sessionChecks;
+  private Division division;
+  private Balancer balancer;
   private ClusterControl control;
 
   /**
    * What the core needs of its host.
    *
    * @param needed gives the names of all objects that those of this node and its clients refer to
+   * @param ids makes unguessable ids
    */
-  public record Parts(Routes router, Replica partition, LocalObjects objects, HostedActors actors,
-      SessionTable sessions,
-      Supplier<Future<Set<String>>> needed) {
+  public record Parts(Routes router, Partitions partitions, LocalObjects objects, HostedActors actors,
+      SessionTable sessions, Supplier<Future<Set<String>>> needed, BooleanSupplier isShortOfMemory,
+      Supplier<String> ids) {
   }
 
-  /** @param log null for a node that cannot vote */
+  /** @param log that of partition 0; null for a node that cannot vote */
   public ClusterDirectory(String nodeId, ReplicatedLog log, Membership members, Transport transport, Scheduler clock,
       HostOptions options) {
     this.log = log;
     this.members = members;
     this.clock = clock;
     this.options = options;
-    leadership = new Leadership(nodeId, clock);
-    places = new ObjectPlaces(nodeId, this::mayBeThere);
+    leadership = new Leadership(nodeId, 0, clock);
     link = new NodeLink(transport, nodeId, this::mayBeThere, clock);
     peers = new Peers(leadership, link, members, options, log, clock);
-    voters = new Voters(log, peers, link, members, leadership, clock, options.getExpectedVoters());
+    layouts = new Layouts(link, peers);
     oldest = log == null ? new OldestLeads(nodeId, options, members, peers) : null;
-    forwarder = new Forwarder(leadership, link, places, clock, this::routeAgain, this::whyNoLeader);
   }
 
   private boolean mayBeThere(String node) {
@@ -105,40 +100,60 @@ public final class ClusterDirectory implements Directory {
   /** Completes the core. The parts of the host need this directory first, so the constructor cannot. */
   public void connect(Parts parts) {
     local = parts;
-    names = new ClusterNames(leadership, forwarder, link, places, parts.objects());
-    leaderSessions = new LeaderSessions(leadership, forwarder, link, parts.sessions(), clock);
-    followerSessions = new FollowerSessions(leadership, forwarder, link, parts.sessions(), clock);
-    parts.sessions().openToCluster(followerSessions);
-    succession = new Succession(leadership, log, peers, voters, link, forwarder, followerSessions, names, clock);
-    control = new ClusterControl(leadership, peers, voters, succession, forwarder, link, clock);
+    PartitionCore.Node node = new PartitionCore.Node(log, link, peers, layouts, clock, parts, this::routeAgain);
+    cores = new PartitionCores(leadership, node, () -> ready.future().succeeded());
+    PartitionCore first = cores.first();
+    layouts.connect(type -> parts.actors().classes().model(type) != null, (next, publish) -> {
+      cores.adopt(next, publish);
+      division.look();
+    });
+    firstVoters = new FirstVoters(log, first, peers, members, layouts, options.getExpectedVoters());
+    leaderSessions = new LeaderSessions(leadership, first.forwarder, link, parts.sessions(), clock);
+    followerSessions = new FollowerSessions(leadership, first.forwarder, link, parts.sessions(), clock);
+    sessionChecks = new SessionChecks(cores, node);
+    parts.sessions().openToCluster(followerSessions, sessionChecks);
+    first.succession.beforeFollowing(followerSessions::introduce);
+    if (oldest != null) {
+      first.electedBy(oldest::ownTerm);
+    }
+    division = new Division(first, node, options.getPartitions());
+    balancer = new Balancer(cores, division, node, options.getReplaceAfterMs());
+    control = new ClusterControl(first, node, division, balancer);
     link.answer(NEEDED, (from, said) -> parts.needed().get().map(all -> Value.from(all.stream()
-        .filter(name -> Names.isAnonymous(name) && places.find(name).equals(Optional.of(from))).toList())));
+        .filter(name -> Names.isAnonymous(name) && placeOf(name).equals(Optional.of(from))).toList())));
     peers.tell(new Peers.Listener() {
       @Override
-      public void met(String node, Peer said, boolean isNew) {
+      public void met(String other, Peer said, boolean isNew) {
         lookWhoIsOldest(); // first: a voter must not hear that this node leads
-        succession.met(node, said, isNew);
+        layouts.met(other, said);
+        cores.all().forEach(core -> core.met(other, said, isNew));
       }
 
       @Override
-      public void left(String node) {
-        ClusterDirectory.this.left(node);
+      public void left(String other) {
+        ClusterDirectory.this.left(other);
       }
-    });
+    }, cores);
   }
 
   /** Starts to take part in the cluster. Other nodes may call this one from now on. */
   public Future<Void> open() {
-    return (log == null ? Future.<Void>succeededFuture() : log.start(local.partition()))
+    return (log == null ? Future.<Void>succeededFuture() : log.start(local.partitions().first()))
         .compose(running -> link.open(this::receive, peers::unreachable))
         .compose(open -> members.listen(() -> clock.run(peers::greetFound)))
         .onSuccess(listening -> clock.run(() -> {
-          if (!(role() instanceof Role.Stopped)) {
-            looks = clock.every(Peers.LOOK_EVERY_MS, this::look);
+          if (!isStopped()) {
+            atStop.add(clock.every(Peers.LOOK_EVERY_MS, this::look)::stop);
+            atStop.add(clock.every(SessionTable.SWEEP_EVERY_MS, sessionChecks::sweep)::stop);
+            atStop.add(local.actors().classes().whenChanged(() -> clock.run(division::look)));
             look();
             lookWhileStarting();
           }
         }));
+  }
+
+  private boolean isStopped() {
+    return leadership.role() instanceof Role.Stopped;
   }
 
   @Override
@@ -148,12 +163,18 @@ public final class ClusterDirectory implements Directory {
 
   private void lookWhileStarting() {
     lookWhoIsOldest();
+    division.look();
     peers.refusal().ifPresent(why -> ready.tryFail(new Denied(why)));
-    if (leadership.leader() != null && peers.haveMet() && voters.isUpToDate()) {
+    if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && hasPartitions()) {
       ready.tryComplete();
     } else if (!ready.future().isComplete()) {
       clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting);
     }
+  }
+
+  /** A partition without a quorum must not keep the host from serving the others. */
+  private boolean hasPartitions() {
+    return division.hasBegun() && layouts.isLatest() && (cores.areUpToDate() || peers.hasWaitedLongEnough());
   }
 
   /** What this node waits for before it is ready, and what to do. Call it on the core's thread. */
@@ -171,18 +192,19 @@ public final class ClusterDirectory implements Directory {
   @Override
   public Future<Void> close() {
     return clock.ask(() -> {
-      leadership.stop();
-      looks.stop();
+      cores.all().forEach(core -> core.leadership.stop());
+      atStop.forEach(Runnable::run);
       ready.tryFail(new Unavailable("this host has left the cluster"));
-      forwarder.retry();
+      cores.all().forEach(core -> core.forwarder.retry());
       return peers.sayGoodbye();
     }).compose(heard -> members.close()).compose(deaf -> link.close());
   }
 
   // ---------------------------------------------------------------- events
 
-  public Role role() {
-    return leadership.role();
+  /** Empty if this node knows no such partition. */
+  public Optional<Role> role(int partition) {
+    return partition < cores.all().size() ? Optional.of(cores.get(partition).leadership.role()) : Optional.empty();
   }
 
   public ClusterControl control() {
@@ -190,119 +212,97 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
-  public void elected(long restoredMs) {
-    (log == null ? oldest.ownTerm() : log.ownTerm())
-        .ifPresent(term -> clock.run(() -> succession.takeOver(term, restoredMs)));
-  }
-
-  @Override
-  public void deposed() {
-    clock.run(leadership::stepDownIfOver);
-  }
-
-  @Override
-  public void discarded() {
-    clock.run(succession::discarded);
+  public PartitionEvents events(int partition) {
+    return cores.get(partition);
   }
 
   private void look() {
-    voters.look();
+    cores.all().forEach(PartitionCore::look);
+    firstVoters.look();
     lookWhoIsOldest();
+    division.look();
+    balancer.look();
     peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
-    if (role() instanceof Role.Follower follower && follower.leader() != null
+    if (leadership.role() instanceof Role.Follower follower && follower.leader() != null
         && peers.looks() % Peers.LOOKS_TO_REFRESH == 0) {
       followerSessions.refresh(follower.leader());
-    } else if (decides() && peers.looks() % LOOKS_TO_RELIEVE == 0) {
-      peers.problem().ifPresent(why -> voters.successor().ifPresent(next -> succession.handOver(next).onSuccess(done ->
-          logger.warn("this host has handed the objects of the cluster over to host {}, because {}", next, why))));
     }
   }
 
   private void lookWhoIsOldest() {
-    if (oldest != null && !(role() instanceof Role.Stopped)) {
-      oldest.look(local.partition());
+    if (oldest != null && !isStopped()) {
+      oldest.look(local.partitions().first());
     }
   }
 
   private void left(String node) {
-    if (node.equals(leadership.leader())) {
-      leadership.follow(null);
+    boolean mayHaveHadObjects = layout().isDivided(); // only the leader of each partition knows
+    for (PartitionCore core : cores.all()) {
+      mayHaveHadObjects |= core.left(node);
     }
-    boolean hadObjects = places.left(node);
     link.left(node);
     leaderSessions.left(node);
-    if (hadObjects) {
-      succession.remind();
+    if (mayHaveHadObjects) {
+      cores.first().succession.remind();
     }
     lookWhoIsOldest();
   }
 
   @Override
   public void whenOwning(Runnable task) {
-    clock.run(() -> succession.whenLeading(task));
+    clock.run(() -> cores.first().succession.whenLeading(task));
   }
 
   @Override
   public Future<Void> handOver() {
-    return clock.ask(() -> voters.successor().filter(next -> decides()).map(succession::handOver)
-        .orElse(Future.succeededFuture()));
+    return clock.ask(cores::handOver);
   }
 
   // ---------------------------------------------------------------- calls
 
   @Override
-  public boolean decides() {
-    return leadership.serving() != null;
+  public PartitionLayout layout() {
+    return layouts.current();
+  }
+
+  @Override
+  public boolean isSettled(String name) {
+    return layouts.isSettled(name);
+  }
+
+  @Override
+  public boolean leads(int partition) {
+    return cores.get(partition).leads();
   }
 
   @Override
   public boolean takes(Call call) {
-    return forwarder.takes(call);
+    return cores.of(call.target().name()).forwarder.takes(call);
   }
 
   @Override
-  public <T> Future<T> inAnyTerm(Supplier<Future<T>> attempt) {
-    return forwarder.inAnyTerm(attempt);
+  public <T> Future<T> inAnyTerm(String name, Supplier<Future<T>> attempt) {
+    return cores.of(name).forwarder.inAnyTerm(attempt);
   }
 
   @Override
-  public Future<Value> askLeader(CallData call) {
-    return forwarder.ask(new PromisedCall(call));
+  public Future<Value> askLeader(String name, CallData call) {
+    return cores.of(name).forwarder.ask(name, new PromisedCall(call));
   }
 
   @Override
   public void call(Call call) {
-    String name = call.target().name();
-    Optional<String> at = placeOf(name);
-    if (at.isPresent()) {
-      forwarder.toNode(at.get(), call);
-    } else if (knowsMissing(name) || ObjectPlaces.saysNode(name)) {
-      call.fail(Missing.of(call.target(), places.missing(name)));
-    } else if (decides() && isHere(name)) {
-      forwarder.queueUp(call);
-    } else if (decides()) {
-      forwarder.postpone(call);
-    } else {
-      forwarder.toLeader(call);
-    }
+    cores.of(call.target().name()).call(call);
   }
 
-  /** Runs a call of another node, or returns it there. */
   private void receive(NodeCall call) {
-    if (local.router().isClosed() && !decides()) { // this host is stopping, and has handed over
-      call.notHere(null);
-    } else if (!local.router().callHere(call)) {
-      String name = call.target().name();
-      String at = placeOf(name).orElse(null);
-      if (at != null && !at.equals(call.from())) {
-        call.notHere(at);
-      } else if (knowsMissing(name)) {
-        call.fail(Missing.of(call.target(), places.missing(name)));
-      } else if (leadership.isElected()) { // in a moment, or another host does
-        forwarder.postpone(call);
-      } else {
-        call.notHere(null);
-      }
+    PartitionCore core = cores.of(call.target().name());
+    Peer from = core.index == 0 ? null : peers.all().get(call.from());
+    if (from != null && from.protocol() < PartitionLayout.PROTOCOL) {
+      call.fail(new Unavailable(call + " did not run: its object is in partition " + core.index + ", and version "
+          + from.version() + " knows no partitions; upgrade the node that makes the call"));
+    } else {
+      core.receive(call);
     }
   }
 
@@ -314,45 +314,27 @@ public final class ClusterDirectory implements Directory {
     }
   }
 
-  private String whyNoLeader() {
-    return role() instanceof Role.Stopped ? "this host has stopped; connect to another host, or try again later"
-        : voters.missesLeader() ? "this host cannot reach most hosts that vote; check the network, or start more hosts"
-        : "no host owns the objects of the cluster now; 'holdfast cluster status' says why";
-  }
-
   // ---------------------------------------------------------------- names
-
-  /**
-   * Whether this node can say that there is no such object, after the router has found none. A term may have begun
-   * since then, and brought the object back from the log.
-   */
-  private boolean knowsMissing(String name) {
-    Term term = leadership.serving();
-    return term != null && !isHere(name) && !term.isOver() && succession.knowsAllNames();
-  }
-
-  private boolean isHere(String name) {
-    return local.objects().has(name) || local.actors().tableOf(name) != null;
-  }
 
   @Override
   public boolean isUnused(String name) {
-    return knowsMissing(name) && placeOf(name).isEmpty() && places.missing(name) instanceof NoSuchObject;
+    PartitionCore core = cores.of(name);
+    return core.knowsMissing(name) && placeOf(name).isEmpty() && core.places.missing(name) instanceof NoSuchObject;
   }
 
   @Override
   public Optional<String> placeOf(String name) {
-    return places.find(name);
+    return cores.of(name).places.find(name);
   }
 
   @Override
   public Future<String> claim(String name, Runnable reserve) {
-    return names.claim(name, reserve);
+    return cores.of(name).names.claim(name, reserve);
   }
 
   @Override
   public Future<Void> release(String name) {
-    return names.release(name);
+    return cores.of(name).names.release(name);
   }
 
   @Override

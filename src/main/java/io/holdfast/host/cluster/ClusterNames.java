@@ -1,6 +1,7 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
@@ -11,7 +12,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The names of objects that live in the memory of nodes. The leader gives each name to one node. Thread-safe. */
+/** The names of a partition whose objects live in the memory of nodes. Its leader gives each to one. Thread-safe. */
 final class ClusterNames {
   private static final String CLAIM = "name.claim";
   private static final String RELEASE = "name.release";
@@ -23,19 +24,26 @@ final class ClusterNames {
   private final ObjectPlaces places;
   private final LocalObjects objects;
 
-  ClusterNames(Leadership leadership, Forwarder forwarder, NodeLink link, ObjectPlaces places, LocalObjects objects) {
+  ClusterNames(Leadership leadership, Forwarder forwarder, NodeLink link, ObjectPlaces places, LocalObjects objects,
+      Layouts layouts) {
     this.leadership = leadership;
     this.forwarder = forwarder;
     this.link = link;
     this.places = places;
     this.objects = objects;
-    link.answer(CLAIM, (from, said) -> leadership.serving() == null ? Future.failedFuture(NodeLink.ELSEWHERE)
-        : objects.whenGone(said.text(0)).map(gone -> Value.of(places.claim(said.text(0), from, objects::has))));
-    link.answer(RELEASE, (from, said) -> {
+    link.answer(leadership.topic(CLAIM), (from, said) -> leadership.serving() == null
+        ? Future.failedFuture(NodeLink.ELSEWHERE) : objects.whenGone(said.text(0)).map(gone -> {
+          String name = said.text(0);
+          if (!layouts.isSettled(name) || layouts.current().partitionOf(name) != leadership.partition()) {
+            throw new Unavailable("'" + name + "' was not made: its partition is changing; try again");
+          }
+          return Value.of(places.claim(name, from, objects::has));
+        }));
+    link.answer(leadership.topic(RELEASE), (from, said) -> {
       places.forget(said.text(0), from);
       return Future.succeededFuture(Value.none());
     });
-    link.answer(LOSE, (from, said) -> {
+    link.answer(leadership.topic(LOSE), (from, said) -> {
       objects.lose(said.text(0), new ObjectGone("'" + said.text(0) + "' was ended, because the cluster had another "
           + "object of that name when this node came back; ask for the name again to use that one"));
       return Future.succeededFuture(Value.none());
@@ -64,12 +72,12 @@ final class ClusterNames {
 
   /** Those of this node. */
   List<String> inMemory() {
-    return objects.inMemory();
+    return objects.inMemory(leadership.partition());
   }
 
   /** At a new leader: that node has objects of these names. It loses those whose names were given again. */
   void areAt(String node, List<String> names) {
     names.stream().filter(name -> !places.claim(name, node, objects::has).equals(node))
-        .forEach(name -> link.ask(node, LOSE, Value.of(name)));
+        .forEach(name -> link.ask(node, leadership.topic(LOSE), Value.of(name)));
   }
 }

@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sends calls to the leader, and is the only code that sends one again. When the leader changes, a call that is under
- * way goes on at the next one if it has not run, or if a second run does no harm: the log has the answers of numbered
- * calls. Any other fails with {@code Unknown}. Only the node at which a call has entered does this; the others return
- * the call to it.
+ * Sends calls to the leader of a partition, and is the only code that sends one again. When the leader changes, a call
+ * that is under way goes on at the next one if it has not run, or if a second run does no harm: the log has the answers
+ * of numbered calls. Any other fails with {@code Unknown}. Only the node at which a call has entered does this; the
+ * others return the call to it.
  *
  * <p>Callable from any thread, unless a method says otherwise. Calls wait on the core's thread.
  */
@@ -51,6 +51,7 @@ final class Forwarder {
   private final NodeLink link;
   private final ObjectPlaces places;
   private final Scheduler clock;
+  private final Layouts layouts;
   private final Consumer<Call> here;
   private final Supplier<String> whyNoLeader;
   private final Set<Trip> waiting = new LinkedHashSet<>();
@@ -58,10 +59,12 @@ final class Forwarder {
   private final AtomicInteger ahead = new AtomicInteger();
   private boolean isSendingOn; // the calls that have waited
   private boolean willRetry;
+  private int holds;
 
   /** @param here has this node route a call anew */
-  Forwarder(Leadership leadership, NodeLink link, ObjectPlaces places, Scheduler clock, Consumer<Call> here,
-      Supplier<String> whyNoLeader) {
+  Forwarder(Leadership leadership, NodeLink link, ObjectPlaces places, Scheduler clock, Layouts layouts,
+      Consumer<Call> here, Supplier<String> whyNoLeader) {
+    this.layouts = layouts;
     this.leadership = leadership;
     this.link = link;
     this.places = places;
@@ -73,33 +76,33 @@ final class Forwarder {
   // ---------------------------------------------------------------- sending
 
   void toLeader(Call call) {
-    new Trip(call, false).begin();
+    new Trip(call).begin();
   }
 
   /** Sends the call to the node that has its object in memory. */
   void toNode(String node, Call call) {
-    new Trip(call, false).send(node, false);
+    new Trip(call).send(node, false);
   }
 
   /** Routes the call again in a moment: this node leads, or is about to, and does not know all objects yet. */
   void postpone(Call call) {
-    new Trip(call, false).await(false);
+    new Trip(call).await(false);
   }
 
   /** The object is here, but this node has not {@link #takes taken} the call. */
   void queueUp(Call call) {
-    new Trip(call, false).await(true);
+    new Trip(call).await(true);
   }
 
-  /** Has the leader run a call that may run twice. */
-  Future<Value> ask(PromisedCall call) {
-    new Trip(call, true).begin();
+  /** Has the leader run a call that may run twice. @param name decides its partition; null for this one */
+  Future<Value> ask(String name, PromisedCall call) {
+    new Trip(call, name, true).begin();
     return call.answer();
   }
 
   /** Asks the leader about a topic that it {@link #answerAsLeader answers}. */
   Future<Value> ask(String topic, Value... arguments) {
-    return ask(new Question(topic, arguments));
+    return ask(null, new Question(leadership.topic(topic), arguments));
   }
 
   // ---------------------------------------------------------------- running here, in a term that may end
@@ -121,7 +124,7 @@ final class Forwarder {
 
   /** Answers questions while this node keeps the sessions. A former leader must not deny what it has forgotten. */
   void answerAsLeader(String topic, NodeLink.Topic answer) {
-    link.answer(topic, (from, arguments) -> {
+    link.answer(leadership.topic(topic), (from, arguments) -> {
       Term term = leadership.keeping();
       return term == null ? Future.failedFuture(NodeLink.ELSEWHERE) : answer.answer(from, arguments)
           .recover(e -> Future.failedFuture(endedWith(term, e) ? NodeLink.ELSEWHERE : e));
@@ -144,7 +147,7 @@ final class Forwarder {
   private boolean rescue(Call call, HoldfastException failure) {
     boolean mayHaveRun = failure instanceof Unknown || call.madeFacts();
     call.forgetFacts();
-    new Trip(call, false).again(mayHaveRun, failure.getMessage());
+    new Trip(call).again(mayHaveRun, failure.getMessage());
     return true;
   }
 
@@ -155,10 +158,10 @@ final class Forwarder {
     ahead.incrementAndGet();
     changeRole.run();
     if (node.equals(leadership.leader())) {
-      link.leaderIs(node, false);
+      link.leaderIs(leadership.partition(), node, false);
       clock.after(FAREWELL_MS, () -> {
         if (node.equals(leadership.leader())) {
-          link.leaderIs(node, true);
+          link.leaderIs(leadership.partition(), node, true);
         }
       });
       retry();
@@ -166,10 +169,29 @@ final class Forwarder {
     ahead.decrementAndGet();
   }
 
+  /** Changes the partitions of names. The calls that have waited for that go first. */
+  void changeLayout(Runnable change) {
+    ahead.incrementAndGet();
+    change.run();
+    retry();
+    ahead.decrementAndGet();
+  }
+
+  /** Lets all calls wait for a while, so that earlier ones can join them that are on their way back from elsewhere. */
+  void hold(long ms) {
+    ahead.incrementAndGet();
+    holds++;
+    clock.after(ms, () -> {
+      holds--;
+      retry();
+      ahead.decrementAndGet();
+    });
+  }
+
   /** Sends the calls on that wait, or ends those that cannot wait any longer. */
   void retry() {
     waiting.stream().filter(Trip::isOver).toList().forEach(trip -> trip.leave(trip::giveUp));
-    if (leadership.leader() != null) {
+    if (leadership.leader() != null && holds == 0) {
       isSendingOn = true;
       try {
         inOrderOfTheirCallers().forEach(trip -> trip.leave(trip::begin));
@@ -209,6 +231,7 @@ final class Forwarder {
   /** The way of one call, through all its attempts. */
   private final class Trip implements RemoteNode.Fate {
     private final Call call;
+    private final String name; // decides its partition; null if that is this one
     private final boolean mayRunTwice;
     private boolean mayHaveRun;
     private boolean hasFailed;
@@ -218,7 +241,12 @@ final class Forwarder {
     private int weight; // in the count of those that are ahead
     private long sentMs = clock.nowMs();
 
-    Trip(Call call, boolean mayRunTwice) {
+    Trip(Call call) {
+      this(call, call.target().name(), false);
+    }
+
+    Trip(Call call, String name, boolean mayRunTwice) {
+      this.name = name;
       this.call = call;
       this.mayRunTwice = mayRunTwice;
       mayHaveRun = call.isDoubtful();
@@ -226,7 +254,11 @@ final class Forwarder {
 
     void begin() {
       String leader = leadership.leader();
-      if (leader == null || mustQueue()) {
+      if (name != null && !layouts.isSettled(name)) {
+        await(false);
+      } else if (name != null && layouts.current().partitionOf(name) != leadership.partition()) {
+        here.accept(call);
+      } else if (leader == null || mustQueue()) {
         await(true);
       } else if (!leader.equals(leadership.nodeId()) && !(call instanceof NodeCall)) {
         send(leader, true);
@@ -246,8 +278,8 @@ final class Forwarder {
     }
 
     @Override
-    public boolean isForLeader() {
-      return isForLeader;
+    public boolean isForLeaderOf(int partition) {
+      return isForLeader && partition == leadership.partition();
     }
 
     @Override
@@ -318,7 +350,7 @@ final class Forwarder {
             + "a host that owns the objects, the limit; try again later")));
         return;
       }
-      planRetry(weight > 0 && !hasFailed && leadership.leader() != null);
+      planRetry(weight > 0 && !hasFailed && leadership.leader() != null && holds == 0);
       call.onCancel(() -> clock.run(() -> leave(() ->
           fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"))));
     }
@@ -340,7 +372,8 @@ final class Forwarder {
     }
 
     void giveUp() {
-      String why = whyNoLeader.get();
+      String why = name == null || layouts.isSettled(name) ? whyNoLeader.get()
+          : "partition 0 has not decided yet where '" + name + "' belongs; 'holdfast cluster status' says why";
       if (clock.nowMs() > call.deadlineMs()) {
         fail(new Timeout("the deadline of " + call + " passed while it waited for a host that owns the object"), why);
       } else {

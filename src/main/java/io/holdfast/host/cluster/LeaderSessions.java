@@ -50,7 +50,7 @@ final class LeaderSessions {
     forwarder.answerAsLeader(SessionMessages.SETTLE, (from, said) -> {
       Session session = sessions.find(said.text(0));
       return session == null ? Future.succeededFuture(Value.of(false))
-          : sessions.settle(session, said.text(1), said.list(2).values()).map(Value::of);
+          : sessions.settleInFirstPartition(session, said.text(1), said.list(2).values()).map(Value::of);
     });
   }
 

@@ -4,23 +4,34 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 
 /**
- * The {@link Role} of this node. Only the core's thread changes it; other threads post events there. Any thread may
- * read it, without a lock. The log ends a term at any moment, so a role whose term is over counts as none until the
- * core hears of it.
+ * The {@link Role} of this node in one partition. Only the core's thread changes it; other threads post events there.
+ * Any thread may read it, without a lock. The log ends a term at any moment, so a role whose term is over counts as
+ * none until the core hears of it.
  */
 final class Leadership {
   private final String nodeId;
+  private final int partition;
   private final Scheduler clock;
   private volatile Role role = new Role.Follower(null);
   private volatile long electedMs;
 
-  Leadership(String nodeId, Scheduler clock) {
+  Leadership(String nodeId, int partition, Scheduler clock) {
+    this.partition = partition;
     this.nodeId = nodeId;
     this.clock = clock;
   }
 
   String nodeId() {
     return nodeId;
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  /** What a topic of the link is called in this partition. */
+  String topic(String name) {
+    return partition == 0 ? name : name + "@" + partition;
   }
 
   Role role() {

@@ -21,10 +21,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param written that in which its log is written; 0 if it has none
  * @param owner the node that it takes for the owner of the objects; empty if it knows none
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
+ * @param share its part in the other partitions; all else is about partition 0
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
-    int expected, String address, String version, int protocol, int written, String owner, String problem) {
+    int expected, String address, String version, int protocol, int written, String owner, String problem,
+    Share share) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -36,7 +38,8 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         (int) ((IntValue) said.get("port")).value(), text(said.get("cluster")),
         said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
-        (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")));
+        (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
+        Share.of(said.entries().get(Value.of("share"))));
   }
 
   private static String text(Value value) {
@@ -51,9 +54,14 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return !cluster.isEmpty();
   }
 
+  /** Whether it takes the node that it has said this to, which has that id, for the leader of the partition. */
+  boolean follows(String node, int partition) {
+    return partition == 0 ? owner.equals(node) : share.follows().contains(partition);
+  }
+
   DictValue toValue() {
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
-        "written", written, "owner", owner, "problem", problem);
+        "written", written, "owner", owner, "problem", problem, "share", share.toValue());
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.VoterIds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -39,6 +40,7 @@ final class Peers {
   private static final String GOODBYE = "node.goodbye";
   /** How long a node waits for the others to hear that it leaves, or who the next leader is. */
   private static final long ANNOUNCEMENT_MS = 300;
+  private static final long GREETINGS_MS = 1_000;
   /** Silence is counted in looks, so that a node that was paused itself does not take the others for dead. */
   private static final int LOOKS_TO_PING = 2;
   private static final int LOOKS_TO_LEAVE = 20;
@@ -55,6 +57,14 @@ final class Peers {
     void left(String node);
   }
 
+  /** What this node says of all its partitions. */
+  interface Own {
+    Share share(String receiver);
+
+    /** Why this host cannot keep one of its copies now; empty if it can, or has none. */
+    Optional<String> problem();
+  }
+
   private final String nodeId;
   private final Leadership leadership;
   private final NodeLink link;
@@ -68,8 +78,9 @@ final class Peers {
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private Listener listener;
+  private Own own;
   private volatile int looks;
-  private Optional<String> told = Optional.empty(); // the latest problem of this host that the others know
+  private List<?> told = List.of(Optional.empty(), Share.NONE.news()); // what the others know of this host
   private volatile String refusal; // why this host may not take part; null if it may
 
   Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
@@ -84,7 +95,8 @@ final class Peers {
   }
 
   /** To be called before the link is opened. */
-  void tell(Listener next) {
+  void tell(Listener next, Own partitions) {
+    own = partitions;
     listener = next;
     link.answer(GOODBYE, (from, said) -> {
       clock.run(() -> left(from)); // after this answer
@@ -95,7 +107,7 @@ final class Peers {
         return Future.failedFuture(new Unavailable("this node has left the cluster"));
       }
       met(from, Peer.of((DictValue) said.get(0)));
-      return Future.succeededFuture(self().toValue());
+      return Future.succeededFuture(self(from).toValue());
     });
   }
 
@@ -114,11 +126,11 @@ final class Peers {
 
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
-    Optional<String> problem = problem();
+    List<?> news = List.of(problem(), own.share(nodeId).news());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
-    boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !problem.equals(told)
+    boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));
-    told = problem;
+    told = news;
     // Without a log, the oldest member leads. If a link could drop it, one busy event loop would make two leaders.
     boolean hasElections = log != null || haveMetVoter();
     for (String node : others()) {
@@ -151,9 +163,15 @@ final class Peers {
     }
   }
 
+  /** Tells all nodes what this one is now, and asks them. Does not wait long for those that are silent. */
+  Future<Void> greetAll() {
+    return leadership.role() instanceof Role.Stopped ? Future.succeededFuture()
+        : clock.atMost(GREETINGS_MS, Future.join(others().stream().map(this::hello).toList()));
+  }
+
   /** Asks the node what it is now. */
   Future<Peer> hello(String node) {
-    return link.ask(node, HELLO, self().toValue()).map(said -> met(node, Peer.of((DictValue) said)));
+    return link.ask(node, HELLO, self(node).toValue()).map(said -> met(node, Peer.of((DictValue) said)));
   }
 
   /** Returns what it has said. */
@@ -238,19 +256,25 @@ final class Peers {
 
   /** What this node says. */
   Peer self() {
+    return self(nodeId);
+  }
+
+  private Peer self(String receiver) {
+    Share share = own.share(receiver);
     String leader = Objects.requireNonNullElse(leadership.leader(), "");
     String address = members.address(nodeId);
     int latest = Protocol.OWN.latest();
     return log == null
-        ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "")
+        ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
+            share)
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""));
+            problem().orElse(""), share);
   }
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   Optional<String> problem() {
-    return log != null && log.isVoter() ? log.problem() : Optional.empty();
+    return own.problem();
   }
 
   /** Whether the node is in the cluster, or is found and may be about to say hello. */
@@ -271,6 +295,11 @@ final class Peers {
   List<String> those(Predicate<Peer> like) {
     return nodes.entrySet().stream().filter(each -> like.test(each.getValue())).map(Map.Entry::getKey).sorted()
         .toList();
+  }
+
+  /** The other node of the host that has this voter; empty if it is away. */
+  Optional<String> nodeOf(String voter) {
+    return those(peer -> peer.voter().equals(VoterIds.hostOf(voter))).stream().findFirst();
   }
 
   /** The nodes that say that they lead. */

@@ -5,7 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
-import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
@@ -17,14 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node begins and stops to lead. The log elects it. It tells the other nodes, and they answer with their sessions
- * and the names of their objects in memory. Only then it runs calls, so that no name is given twice and no living
- * session ends. Runs on the core's thread.
+ * How a node begins and stops to lead a partition. The log elects it. It tells the other nodes, and they answer with
+ * the names of their objects in memory, and in partition 0 with their sessions. Only then it runs calls, so that no
+ * name is given twice and no living session ends. Runs on the core's thread.
  */
 final class Succession {
   private static final Logger logger = LoggerFactory.getLogger(Succession.class);
@@ -41,12 +42,11 @@ final class Succession {
   private static final long DISCARDING_MS = 1_000;
 
   private final Leadership leadership;
-  private final ReplicatedLog log; // null if this node cannot vote
+  private final OwnCopy copy;
   private final Peers peers;
   private final Voters voters;
   private final NodeLink link;
   private final Forwarder forwarder;
-  private final FollowerSessions sessions;
   private final ClusterNames names;
   private final Scheduler clock;
   private volatile Future<?> introduced = Future.succeededFuture();
@@ -54,19 +54,20 @@ final class Succession {
   private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
   private long latestTerm; // of a log
   private Runnable whenLeading = () -> { };
+  private BiConsumer<String, Boolean> beforeFollowing = (leader, hasNoLog) -> { };
+  private Runnable whenLed = () -> { };
 
-  Succession(Leadership leadership, ReplicatedLog log, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
-      FollowerSessions sessions, ClusterNames names, Scheduler clock) {
+  Succession(Leadership leadership, OwnCopy copy, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
+      ClusterNames names, Scheduler clock) {
     this.leadership = leadership;
-    this.log = log;
+    this.copy = copy;
     this.peers = peers;
     this.voters = voters;
     this.link = link;
     this.forwarder = forwarder;
-    this.sessions = sessions;
     this.names = names;
     this.clock = clock;
-    link.answer(LEADS, (from, said) -> follow(from, said.number(0), said.text(1)));
+    link.answer(leadership.topic(LEADS), (from, said) -> follow(from, said.number(0), said.text(1)));
   }
 
   /** Callable from any thread. */
@@ -85,7 +86,17 @@ final class Succession {
     remind();
   }
 
-  /** Runs that task now, if this node leads. */
+  /** @param task gets each new leader before any call goes there, and whether it has no log */
+  void beforeFollowing(BiConsumer<String, Boolean> task) {
+    beforeFollowing = task;
+  }
+
+  /** Runs the task whenever calls begin to go to a leader, be it this node or another. */
+  void whenLed(Runnable task) {
+    whenLed = task;
+  }
+
+  /** Runs the task of {@link #whenLeading} now, if this node leads. */
   void remind() {
     if (leadership.serving() != null) {
       whenLeading.run();
@@ -104,7 +115,7 @@ final class Succession {
     latestTerm = Math.max(latestTerm, term.number());
     voters.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
     Map<String, Future<Void>> all = new TreeMap<>();
-    peers.others().forEach(node -> all.put(node, introduce(node, term.number())));
+    peers.those(this::knowsPartition).forEach(node -> all.put(node, introduce(node, term.number())));
     introduced = Future.join(List.copyOf(all.values()));
     all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
     clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values()))).onComplete(done -> {
@@ -112,7 +123,8 @@ final class Succession {
         List<Phase> phases = new ArrayList<>(term.phases());
         phases.add(new Phase("restoring objects", restoredMs));
         phases.add(new Phase("hearing the other nodes", leadership.msSinceElection()));
-        logger.info("this host owns the objects of the cluster now, in term {}, after {} ms: {}", term.number(),
+        logger.info("this host {} now, in term {}, after {} ms: {}", leadership.partition() == 0
+            ? "owns the objects of the cluster" : "leads partition " + leadership.partition(), term.number(),
             phases.stream().mapToLong(Phase::ms).sum(),
             phases.stream().map(phase -> phase.name() + " " + phase.ms()).collect(Collectors.joining(", ")));
         remind();
@@ -127,16 +139,24 @@ final class Succession {
 
   /** A node that comes back must name its sessions again, though it may still follow this one. */
   void met(String node, Peer said, boolean isNew) {
-    if (leadership.keeping() != null && (isNew || !said.owner().equals(leadership.nodeId()))) {
+    if (leadership.keeping() != null && knowsPartition(said)
+        && (isNew || !said.follows(leadership.nodeId(), leadership.partition()))) {
       introduce(node, latestTerm); // version 0.2 may have announced a later term than the log's
     }
   }
 
+  /** One that does not has no objects of it, and says hello when it does. */
+  private boolean knowsPartition(Peer said) {
+    return leadership.partition() == 0 || said.share().layout() > 0;
+  }
+
   private Future<Void> introduce(String node, long term) {
-    return link.ask(node, LEADS, Value.of(term), Value.of(log == null ? NO_LOG : log.cluster()))
+    ReplicatedLog log = copy.log();
+    return link.ask(node, leadership.topic(LEADS), Value.of(term), Value.of(log == null ? NO_LOG : log.cluster()))
         .onSuccess(inMemory -> names.areAt(node, Fields.of(inMemory).texts())).onFailure(e -> clock.run(() -> {
           if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
-            logger.warn("node {} did not accept this host as the owner: {}", node, e.getMessage());
+            logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
+                : "leader of partition " + leadership.partition(), e.getMessage());
           }
         })).mapEmpty();
   }
@@ -153,7 +173,7 @@ final class Succession {
 
   // ---------------------------------------------------------------- another node leads
 
-  /** See {@link Directory#discarded}. */
+  /** See {@link PartitionEvents#discarded}. */
   void discarded() {
     if (discarded != null) {
       discarded.tryComplete();
@@ -172,7 +192,7 @@ final class Succession {
       return Future.failedFuture(new Denied(foreign.get()));
     }
     latestTerm = hasLog ? term : 0;
-    sessions.introduce(leader, !hasLog); // before any call
+    beforeFollowing.accept(leader, !hasLog);
     if (discarded == null) {
       leaderIs(leader, () -> leadership.follow(leader));
     } else { // new calls of its clients must not overtake those that its objects still have to return
@@ -189,6 +209,9 @@ final class Succession {
 
   private void leaderIs(String node, Runnable changeRole) {
     forwarder.changeLeader(node, changeRole);
-    latestLeader = node.equals(leadership.leader()) ? node : latestLeader;
+    if (node.equals(leadership.leader())) {
+      latestLeader = node;
+      whenLed.run();
+    }
   }
 }

@@ -11,7 +11,6 @@ import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +55,7 @@ public final class NodeLink {
   private final Predicate<String> isMember;
   private final Scheduler clock;
   private final Map<String, RemoteNode> nodes = new ConcurrentHashMap<>();
-  private final Map<String, Topic> topics = new HashMap<>();
+  private final Map<String, Topic> topics = new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong(); // never used twice, also when a node leaves and comes back
   private Consumer<NodeCall> receiver;
   private BiConsumer<String, Throwable> whenUnreachable;
@@ -70,7 +69,7 @@ public final class NodeLink {
     this.clock = clock;
   }
 
-  /** Answers questions on that topic. To be set before {@link #open}. */
+  /** Answers questions on that topic. Until then, they fail. */
   public void answer(String name, Topic topic) {
     topics.put(name, topic);
   }
@@ -153,11 +152,11 @@ public final class NodeLink {
     return remote != null && remote.hasAnswered();
   }
 
-  /** That node leads now, so the others may not answer. @param all see {@link RemoteNode#moved} */
-  public void leaderIs(String leader, boolean all) {
+  /** That node leads the partition now, so the others may not answer. @param all see {@link RemoteNode#moved} */
+  public void leaderIs(int partition, String leader, boolean all) {
     nodes.forEach((node, remote) -> {
       if (!node.equals(leader)) {
-        remote.moved(all, "another node owns the objects of node " + node + " now");
+        remote.moved(partition, all, "another node owns the objects of node " + node + " now");
       }
     });
   }

@@ -43,8 +43,8 @@ public final class RemoteNode {
     /** The object has moved, or the other node is lost. @param why says so, as in "…; it may have run" */
     void lost(boolean mayHaveRun, String why);
 
-    /** Whether the call went to that node only because it owned the objects of the cluster. */
-    default boolean isForLeader() {
+    /** Whether the call went to that node only because it led this partition. */
+    default boolean isForLeaderOf(int partition) {
       return false;
     }
 
@@ -214,14 +214,14 @@ public final class RemoteNode {
   }
 
   /**
-   * Another node owns the cluster's objects now: this one may not answer.
+   * Another node leads the partition now: this one may not answer.
    *
    * @param all whether it has had the time to do so; else only calls are lost that may be repeated
    * @param why as in {@link Fate#lost}
    */
-  void moved(boolean all, String why) {
+  void moved(int partition, boolean all, String why) {
     new TreeMap<>(outgoing).forEach((id, sent) -> {
-      if (sent.fate.isForLeader() && (all || sent.fate.mayRepeat())) {
+      if (sent.fate.isForLeaderOf(partition) && (all || sent.fate.mayRepeat())) {
         answered(id, moved -> moved.fate.lost(true, why));
       }
     });

@@ -1,6 +1,5 @@
 package io.holdfast.host.monitor;
 
-import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -161,7 +160,7 @@ public final class HostOverview {
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
-        actors.leading().map(ActorTable::use).orElse(List.of()), actors.problems(), inUse.losses().lately(nowMs));
+        actors.use(), actors.problems(), inUse.losses().lately(nowMs));
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

@@ -2,6 +2,7 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.NodeLink;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
@@ -14,9 +15,9 @@ import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Knows where the objects are that this node does not have, and sends calls there. One host of a cluster, the leader,
- * has all durable objects and decides about names. The defaults are those of a host without a cluster, which is its own
- * leader. Thread-safe; futures complete on any thread.
+ * Knows where the objects are that this node does not have, and sends calls there. Each name belongs to a partition,
+ * whose leader has its durable objects and decides about its names. The defaults are those of a host without a cluster,
+ * which leads its one partition. Thread-safe; futures complete on any thread.
  */
 @ApiStatus.Internal
 public interface Directory {
@@ -26,26 +27,36 @@ public interface Directory {
   /** Runs a call of an object that is not at this node. */
   void call(Call call);
 
-  // ---------------------------------------------------------------- the leader
+  // ---------------------------------------------------------------- partitions and their leaders
 
-  /** Whether this node leads, and runs calls. */
-  default boolean decides() {
+  /** Which names are in which partition, as far as this node knows. */
+  default PartitionLayout layout() {
+    return PartitionLayout.UNDIVIDED;
+  }
+
+  /** False while the cluster decides which partition has this name. */
+  default boolean isSettled(String name) {
     return true;
   }
 
-  /** The log has elected this node, and its objects are restored. @param restoredMs how long that took */
-  default void elected(long restoredMs) {
-    // nobody else needs to know
+  /** Where this host's copy of a partition reports. */
+  default PartitionEvents events(int partition) {
+    return PartitionEvents.NONE;
   }
 
-  /** The term of this node has ended. */
-  default void deposed() {
-    // it never does
+  /** Whether this node leads that partition, and runs its calls. */
+  default boolean leads(int partition) {
+    return true;
   }
 
-  /** The objects of that term have ended, and so have all their calls. */
-  default void discarded() {
-    // as above
+  /** Whether this node leads partition 0, which has the sessions. */
+  default boolean decides() {
+    return leads(0);
+  }
+
+  /** Whether this node leads the partition of this name. */
+  default boolean decides(String name) {
+    return isSettled(name) && leads(layout().partitionOf(name));
   }
 
   /** Whether a call of a durable object may run here. If the term ends first, the call goes on at the next leader. */
@@ -53,22 +64,28 @@ public interface Directory {
     return true;
   }
 
-  /** Makes the attempt, and again if it fails because the term of this node has ended. Twice must do no harm. */
-  default <T> Future<T> inAnyTerm(Supplier<Future<T>> attempt) {
+  /**
+   * Makes the attempt, and again if it fails because this node has stopped to lead the partition of the name. Twice
+   * must do no harm.
+   */
+  default <T> Future<T> inAnyTerm(String name, Supplier<Future<T>> attempt) {
     return attempt.get();
   }
 
-  /** Has the leader run one of the host's own operations, and the next one if it is lost. Twice must do no harm. */
-  default Future<Value> askLeader(CallData call) {
+  /**
+   * Has the leader of the name's partition run one of the host's own operations, and the next one if it is lost. Twice
+   * must do no harm.
+   */
+  default Future<Value> askLeader(String name, CallData call) {
     throw new IllegalStateException("a host without a cluster runs " + call.operation() + " itself");
   }
 
-  /** Runs the task when this node begins to lead, and when another node was lost with objects in memory. */
+  /** Runs the task when this node begins to lead partition 0, and when a node was lost with objects in memory. */
   default void whenOwning(Runnable task) {
     task.run();
   }
 
-  /** Hands the objects over, if this node leads and there is another voter. */
+  /** Hands over each partition that this node leads, if it has another voter. */
   default Future<Void> handOver() {
     return Future.succeededFuture();
   }

@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -25,6 +26,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.overview.ActorUse;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -34,22 +36,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The actors of this host: an {@link ActorTable} while it leads, and what that needs of the host. An object that is no
- * actor and has a name already keeps it. Thread-safe.
+ * The actors of this host: an {@link ActorTable} for each partition that it leads, and what those need of the host. An
+ * object that is no actor and has a name already keeps it. Thread-safe.
  */
 @ApiStatus.Internal
-public final class HostedActors implements ActorHost {
+public final class HostedActors {
   private final ActorClasses classes;
   private final List<Loop> loops;
   private final ObjectVerticle.ObjectServices services;
   private final LocalObjects objects;
   private final Directory directory;
-  private volatile ActorTable table; // null unless this host leads
+  private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private Routes router;
   private Function<CallData, Future<Value>> reader;
 
@@ -61,7 +64,7 @@ public final class HostedActors implements ActorHost {
     this.directory = directory;
   }
 
-  /** To be called before the journal starts. @param reads does {@link #read} */
+  /** To be called before the journal starts. @param reads does {@link ActorHost#read} */
   public void connect(Routes calls, Function<CallData, Future<Value>> reads) {
     router = calls;
     reader = reads;
@@ -73,14 +76,13 @@ public final class HostedActors implements ActorHost {
 
   // ---------------------------------------------------------------- this host leads, or no longer does
 
-  synchronized void own(Collection<StoredActor> stored) {
-    table = new ActorTable(this, classes, loops, stored);
+  synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, Collection<StoredActor> stored) {
+    tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
   }
 
   /** Another host leads. Looks at every actor. */
-  synchronized Future<?> disown(HoldfastException reason) {
-    ActorTable before = table;
-    table = null;
+  synchronized Future<?> disown(int partition, HoldfastException reason) {
+    ActorTable before = tables.remove(partition);
     if (before == null) {
       return Future.succeededFuture();
     }
@@ -89,26 +91,43 @@ public final class HostedActors implements ActorHost {
     return ended;
   }
 
-  /** The host stops. The table stays, so that a snapshot that is being made fails. */
+  /** The host stops. The tables stay, so that a snapshot that is being made fails. */
   public Future<?> end(HoldfastException reason) {
-    return leading().<Future<?>>map(now -> now.close(reason)).orElse(Future.succeededFuture());
+    return onEach(table -> table.close(reason));
   }
 
-  /** Empty unless this host leads. */
-  public Optional<ActorTable> leading() {
-    return Optional.ofNullable(table);
+  /** Empty unless this host leads that partition. */
+  public Optional<ActorTable> tableOf(int partition) {
+    return Optional.ofNullable(tables.get(partition));
+  }
+
+  /** Those of the partitions that this host leads. */
+  public Collection<ActorTable> tables() {
+    return tables.values();
+  }
+
+  public Future<?> onEach(Function<ActorTable, Future<?>> task) {
+    return Future.join(tables().stream().<Future<?>>map(task).toList());
   }
 
   public int size() {
-    ActorTable now = table;
-    return now == null ? 0 : now.size();
+    int size = 0;
+    for (ActorTable table : tables()) {
+      size += table.size();
+    }
+    return size;
+  }
+
+  /** The actors that run here, by type. */
+  public List<ActorUse> use() {
+    return ActorUse.merge(tables().stream().flatMap(table -> table.use().stream()));
   }
 
   /** The statistics with actors among the objects. A meter does not count them: most are never loaded. */
   public Stats countedIn(Stats stats) {
     Map<Value, Value> byType = new LinkedHashMap<>(stats.objects().entries());
-    leading().ifPresent(now -> now.use().stream().filter(use -> use.actors() > 0)
-        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors()))));
+    use().stream().filter(use -> use.actors() > 0)
+        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors())));
     return new Stats(stats.node(), stats.uptimeMs(), new DictValue(byType), stats.sessions(), stats.entrances(),
         stats.operations());
   }
@@ -116,25 +135,26 @@ public final class HostedActors implements ActorHost {
   /** A sentence for each type whose objects this host cannot run, for want of the right class. */
   public List<String> problems() {
     return Stream.concat(services.unfit().sentences().values().stream(),
-        leading().stream().flatMap(now -> now.problems().stream())).toList();
+        tables().stream().flatMap(table -> table.problems().stream())).distinct().toList();
   }
 
   // ---------------------------------------------------------------- names
 
   /** The table that runs the calls of this name; null if it is no actor's, or this host does not lead. */
   public ActorTable tableOf(String name) {
-    ActorTable now = table;
+    ActorTable now = directory.isSettled(name) ? tables.get(directory.layout().partitionOf(name)) : null;
     return now != null && now.covers(name) && (directory.placeOf(name).isEmpty() || now.has(name)) ? now : null;
   }
 
   /** Whether a new object cannot have this name. */
   public boolean reserves(String name) {
     String type = ActorNames.type(name);
-    return type != null && classes.model(type) != null || tableOf(name) != null;
+    return type != null && classes.model(type) != null || directory.layout().spreadsActor(name)
+        || tableOf(name) != null;
   }
 
   /**
-   * The actor of a name that {@link #tableOf} knows. It has no incarnation: a reference to an actor means its name.
+   * The actor of a name that a table covers. It has no incarnation: a reference to an actor means its name.
    *
    * @throws BadArguments if no key has this name
    */
@@ -167,67 +187,99 @@ public final class HostedActors implements ActorHost {
             + classes.missing(type));
   }
 
-  /** Whether the call is a message of an actor that an earlier leader has sent. */
+  /**
+   * Whether the call is a message of an actor that an earlier leader has sent, or that was sent before the partition of
+   * its target was known.
+   */
   public boolean isStale(Call call) {
-    ActorTable now = table;
-    return Caller.OF_MESSAGES.equals(call.caller().session()) && (now == null || !now.hasSent(call));
-  }
-
-  // ---------------------------------------------------------------- ActorHost
-
-  @Override
-  public Journal journal() {
-    return services.journal();
-  }
-
-  @Override
-  public SessionLedger sessions() {
-    return services.sessions();
-  }
-
-  @Override
-  public ObjectLimits limits() {
-    return services.limits();
-  }
-
-  @Override
-  public CallMeter meter(ObjectType type) {
-    return services.meters().apply(type);
-  }
-
-  @Override
-  public String refusalOfGrowth() {
-    return services.shortOfMemory().getAsBoolean() ? LocalObjects.SHORT_OF_MEMORY : null;
-  }
-
-  @Override
-  public String refusalOfObject() {
-    return objects.refusalOfCount(objects.size() + 1);
-  }
-
-  @Override
-  public List<QuotaAccount> quotasOf(String name) {
-    return objects.quotasOf(name);
-  }
-
-  @Override
-  public boolean hasObject(String name) {
-    return objects.has(name) || tableOf(name) == null;
-  }
-
-  @Override
-  public void deliver(Call message, boolean onlyHere) {
-    if (!directory.decides() || !router.isOpen()) {
-      message.fail(new Unavailable("this host does not lead now; the leader sends the message again"));
-    } else if (!onlyHere) {
-      router.call(message);
-    } else if (!router.callHere(message)) {
-      message.fail(new Unavailable("its target is not at this host; the message is sent again"));
+    if (!Caller.isOfMessages(call.caller().session())) {
+      return false;
     }
+    int partition = directory.layout().partitionOf(call.target().name());
+    return Caller.isOfOtherPartition(call.caller().session())
+        ? call.caller().session().equals(Caller.ofMessagesFrom(partition))
+        : tableOf(partition).filter(table -> table.hasSent(call)).isEmpty();
   }
 
-  @Override
-  public Future<Value> read(CallData question) {
-    return reader.apply(question);
+  /** The host, as the actors of one partition see it. */
+  private final class OfPartition implements ActorHost {
+    private final int partition;
+    private final ObjectVerticle.ObjectServices own;
+
+    OfPartition(int partition, ObjectVerticle.ObjectServices own) {
+      this.partition = partition;
+      this.own = own;
+    }
+
+    @Override
+    public int partition() {
+      return partition;
+    }
+
+    @Override
+    public PartitionLayout layout() {
+      return directory.layout();
+    }
+
+    @Override
+    public boolean mayAdd(String name) {
+      return directory.isSettled(name) && layout().partitionOf(name) == partition;
+    }
+
+    @Override
+    public Journal journal() {
+      return own.journal();
+    }
+
+    @Override
+    public SessionLedger sessions() {
+      return own.sessions();
+    }
+
+    @Override
+    public ObjectLimits limits() {
+      return own.limits();
+    }
+
+    @Override
+    public CallMeter meter(ObjectType type) {
+      return own.meters().apply(type);
+    }
+
+    @Override
+    public String refusalOfGrowth() {
+      return own.shortOfMemory().getAsBoolean() ? LocalObjects.SHORT_OF_MEMORY : null;
+    }
+
+    @Override
+    public String refusalOfObject() {
+      return objects.refusalOfCount(objects.size() + 1);
+    }
+
+    @Override
+    public List<QuotaAccount> quotasOf(String name) {
+      return objects.quotasOf(name);
+    }
+
+    @Override
+    public boolean hasObject(String name) {
+      return objects.has(name) || tableOf(name) == null || layout().partitionOf(name) != partition;
+    }
+
+    @Override
+    public void deliver(Call message, boolean onlyHere) {
+      if (!directory.leads(partition) || !router.isOpen()) {
+        message.fail(new Unavailable("this host does not lead now; the leader sends the message again"));
+      } else if (!onlyHere) {
+        router.call(message);
+      } else if (!router.callHere(message)) {
+        message.fail(new Unavailable("its target is not at this host; the message is sent again"));
+      }
+    }
+
+    @Override
+    public Future<Value> read(CallData question) {
+      return reader.apply(question);
+    }
   }
 }

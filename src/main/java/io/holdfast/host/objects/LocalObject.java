@@ -23,6 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class LocalObject {
   public final String name;
+  public final int partition;
   final String creator; // the user; null for none
   List<QuotaAccount> accounts; // guarded by the Quotas; null while they do not know the object
   public final boolean lasts; // the journal keeps it
@@ -34,7 +35,8 @@ public final class LocalObject {
   final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
   volatile Future<String> deployment;
 
-  LocalObject(String name, DictValue options, boolean lasts) {
+  LocalObject(String name, DictValue options, boolean lasts, int partition) {
+    this.partition = partition;
     creator = HostNotes.creator(options);
     this.name = name;
     this.lasts = lasts;

@@ -9,6 +9,7 @@ import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Names;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
@@ -31,7 +32,9 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,6 +51,8 @@ public final class LocalObjects {
   private final Vertx vertx;
   private final Context root;
   private final ObjectVerticle.ObjectServices shared;
+  private final Directory directory;
+  private IntFunction<ObjectVerticle.ObjectServices> ofPartition; // gives null if this host has no copy
   private final Quotas quotas = new Quotas();
   private final IntSupplier actors;
   private volatile int maxObjects;
@@ -56,16 +61,24 @@ public final class LocalObjects {
   private final ConcurrentSkipListMap<String, LocalObject> entries = new ConcurrentSkipListMap<>();
   private final ConcurrentHashMap<String, Future<Void>> leaving = new ConcurrentHashMap<>(); // till their end is kept
   private final AtomicInteger count = new AtomicInteger();
+  private final AtomicIntegerArray lasting = new AtomicIntegerArray(PartitionLayout.MOST_PARTITIONS);
   private volatile boolean serving; // what was kept has its names
   private volatile HoldfastException ended; // why nothing is made any more
 
   /** @param actors how many actors there are; they count for the greatest number of objects, too */
-  public LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, int maxObjects, IntSupplier actors) {
+  public LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, Directory directory, int maxObjects,
+      IntSupplier actors) {
+    this.directory = directory;
     this.actors = actors;
     this.vertx = vertx;
     this.root = ((VertxInternal) vertx).createEventLoopContext();
     this.shared = shared;
     this.maxObjects = maxObjects;
+  }
+
+  /** To be called before the journal starts. */
+  void keepIn(IntFunction<ObjectVerticle.ObjectServices> partitions) {
+    ofPartition = partitions;
   }
 
   public int maxObjects() {
@@ -103,10 +116,16 @@ public final class LocalObjects {
     return entries.containsKey(name);
   }
 
-  /** The names of objects in memory; anonymous ones have none. */
-  public List<String> inMemory() {
+  /** The names of that partition's objects in memory; anonymous ones have none. */
+  public List<String> inMemory(int partition) {
+    PartitionLayout layout = directory.layout();
     return entries.values().stream().filter(entry -> !entry.lasts && entry.name.charAt(0) != '~')
-        .map(entry -> entry.name).toList();
+        .map(entry -> entry.name).filter(name -> layout.partitionOf(name) == partition).toList();
+  }
+
+  /** How many durable objects of that partition are here. */
+  int lastingIn(int partition) {
+    return lasting.get(partition);
   }
 
   /** How many objects there are, with the actors. */
@@ -133,7 +152,8 @@ public final class LocalObjects {
    */
   public Registered make(String name, ObjectType type, DictValue options, long ttlMs, boolean lasts,
       Supplier<SharedObject<?>> factory, EventLoop loop) {
-    LocalObject mine = new LocalObject(name, options, lasts);
+    LocalObject mine = new LocalObject(name, options, lasts, directory.layout().partitionOf(name));
+    ObjectVerticle.ObjectServices services = lasts ? ofPartition.apply(mine.partition) : shared;
     HoldfastException over = serving || ended != null ? ended
         : new Unavailable("'" + name + "' was not made: this host is starting; try again in a moment");
     if (over != null) {
@@ -144,12 +164,12 @@ public final class LocalObjects {
     if (there != null) {
       return new Registered(there, false);
     }
-    HoldfastException refusal = refusal(mine, count.incrementAndGet() + actors.getAsInt());
+    HoldfastException refusal = refusal(mine, services, count(mine, 1) + actors.getAsInt());
     if (refusal != null) {
       forget(mine);
       mine.made.fail(refusal);
     } else {
-      deploy(mine, type, options, ttlMs, factory, loop).onComplete(mine.made);
+      deploy(mine, services, type, options, ttlMs, factory, loop).onComplete(mine.made);
     }
     return new Registered(mine, true);
   }
@@ -157,12 +177,22 @@ public final class LocalObjects {
   public record Registered(LocalObject entry, boolean created) {
   }
 
-  private HoldfastException refusal(LocalObject entry, int objects) {
+  private int count(LocalObject entry, int more) {
+    lasting.addAndGet(entry.partition, entry.lasts ? more : 0);
+    return count.addAndGet(more);
+  }
+
+  /** The name is taken by now. Whoever gives names to partitions says so first, and then looks which are taken. */
+  private HoldfastException refusal(LocalObject entry, ObjectVerticle.ObjectServices services, int objects) {
     String refused = "'" + entry.name + "' was not made: ";
-    String ofJournal = entry.lasts ? shared.journal().refusal() : null;
+    if (services == null || !directory.isSettled(entry.name)
+        || directory.layout().partitionOf(entry.name) != entry.partition) {
+      return new Unavailable(refused + "its partition is changing; try again in a moment");
+    }
+    String ofJournal = entry.lasts ? services.journal().refusal() : null;
     if (ofJournal != null) {
       return new Unavailable(refused + ofJournal);
-    } else if (shared.shortOfMemory().getAsBoolean()) {
+    } else if (services.shortOfMemory().getAsBoolean()) {
       return new Unavailable(refused + SHORT_OF_MEMORY);
     }
     // A served host makes its pool at each start, and must start also if its journal has filled the limit.
@@ -177,13 +207,13 @@ public final class LocalObjects {
         : "this host has " + maxObjects + " objects, its limit; drop some or raise limits.objects";
   }
 
-  private Future<ObjectVerticle> deploy(LocalObject entry, ObjectType type, DictValue options, long ttlMs,
-      Supplier<SharedObject<?>> factory, EventLoop loop) {
+  private Future<ObjectVerticle> deploy(LocalObject entry, ObjectVerticle.ObjectServices services, ObjectType type,
+      DictValue options, long ttlMs, Supplier<SharedObject<?>> factory, EventLoop loop) {
     ObjectVerticle verticle;
     try {
-      HostNotes.requireReadable(options, (entry.lasts ? shared.journal() : shared.forgetting()).protocol());
-      verticle = new ObjectVerticle(entry.name, shared.journal().newNumber(), type, options, factory.get(),
-          entry.lasts, shared).on(loop);
+      HostNotes.requireReadable(options, (entry.lasts ? services.journal() : services.forgetting()).protocol());
+      verticle = new ObjectVerticle(entry.name, services.journal().newNumber(), type, options, factory.get(),
+          entry.lasts, services).on(loop);
     } catch (HoldfastException refused) {
       forget(entry);
       return Future.failedFuture(refused);
@@ -196,12 +226,12 @@ public final class LocalObjects {
       return deploy(entry, verticle, ttlMs);
     }
     long incarnation = verticle.runtime().incarnation();
-    Future<Void> kept = shared.journal().append(new Made(entry.name, incarnation, type.name(), options),
+    Future<Void> kept = services.journal().append(new Made(entry.name, incarnation, type.name(), options),
         this::answer);
     verticle.runtime().after(kept);
     return deploy(entry, verticle, ttlMs).transform(done -> {
       if (done.failed()) { // it is in the journal; a caller who was told that creation failed must not find it later
-        return shared.journal().append(new Dropped(entry.name, incarnation, null), this::answer)
+        return services.journal().append(new Dropped(entry.name, incarnation, null), this::answer)
             .transform(dropped -> Future.failedFuture(dropped.succeeded() ? done.cause() : dropped.cause()));
       }
       return kept.map(done.result()).onFailure(lost -> {
@@ -251,11 +281,11 @@ public final class LocalObjects {
   // ---------------------------------------------------------------- what was kept
 
   /** Registers a restored object under its name. It is deployed when it is called. */
-  void restore(RestoredObject object) {
-    LocalObject entry = new LocalObject(object.made().object(), object.made().options(), true);
+  void restore(RestoredObject object, int partition) {
+    LocalObject entry = new LocalObject(object.made().object(), object.made().options(), true, partition);
     restore(entry, object);
     if (entries.putIfAbsent(entry.name, entry) == null) {
-      count.incrementAndGet();
+      count(entry, 1);
       quotas.restore(entry);
       quotas.charge(entry);
     }
@@ -272,10 +302,10 @@ public final class LocalObjects {
   }
 
   /** Tries again to load the dormant objects. */
-  void reload(Function<Dormant, RestoredObject> loader) {
+  void reload(int partition, Function<Dormant, RestoredObject> loader) {
     for (LocalObject entry : entries.values()) {
       Dormant sleeper = entry.dormant;
-      if (sleeper != null) {
+      if (sleeper != null && entry.partition == partition) {
         restore(entry, loader.apply(sleeper));
       }
     }
@@ -308,15 +338,15 @@ public final class LocalObjects {
   }
 
   /** The stored objects, sorted by name. */
-  Iterator<LocalObject> lasting() {
-    return entries.values().stream().filter(entry -> entry.lasts).iterator();
+  Iterator<LocalObject> lasting(int partition) {
+    return entries.values().stream().filter(entry -> entry.lasts && entry.partition == partition).iterator();
   }
 
   // ---------------------------------------------------------------- the end
 
   private void forget(LocalObject entry) {
     if (entries.remove(entry.name, entry)) {
-      count.decrementAndGet();
+      count(entry, -1);
       quotas.release(entry);
     }
   }
@@ -361,13 +391,13 @@ public final class LocalObjects {
   }
 
   /**
-   * Another host owns the stored objects now. Removes all of them at once, and ends them for the given reason. Their
-   * names may be restored again as soon as this returns.
+   * Another host leads the partition now. Removes its durable objects at once, and ends them for the given reason.
+   * Their names may be restored again as soon as this returns.
    */
-  Future<?> disown(HoldfastException reason) {
+  Future<?> disown(int partition, HoldfastException reason) {
     List<Future<Void>> ends = new ArrayList<>();
     for (LocalObject entry : entries.values()) {
-      if (entry.lasts) {
+      if (entry.lasts && entry.partition == partition) {
         forget(entry);
         ObjectVerticle verticle = running.remove(entry.name);
         entry.wake.set(null);
@@ -378,7 +408,7 @@ public final class LocalObjects {
         }
       }
     }
-    leaving.clear();
+    leaving.keySet().removeIf(name -> directory.layout().partitionOf(name) == partition);
     return Future.join(ends);
   }
 

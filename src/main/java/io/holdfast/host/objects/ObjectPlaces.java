@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -55,6 +56,11 @@ public final class ObjectPlaces {
     }
     String node = nodeOfAnonymous(name);
     return node.equals(nodeId) || !isMember.test(node) ? Optional.empty() : Optional.of(node);
+  }
+
+  /** All names whose nodes are known. */
+  public Stream<String> names() {
+    return nodes.keySet().stream();
   }
 
   /** Why nobody has the object. */

@@ -1,15 +1,21 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.ActorTable;
 import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.RestoredObject.OfActor;
+import io.holdfast.host.session.LoggedSessions;
 import io.holdfast.host.session.SessionRegistry;
-import io.holdfast.host.session.SessionTable;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
@@ -22,39 +28,58 @@ import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * One log with its objects and sessions; a host has one. While another host leads, the log is replayed into a
- * {@link ReplayedState}. When this one is elected, that state becomes the objects that run. A leader may have changes
- * that were never stored, so when it steps down it discards everything, and the log is read again.
+ * One log with its objects and sessions: this host's copy of a partition. While another host leads, the log is replayed
+ * into a {@link ReplayedState}. When this one is elected, that state becomes the objects that run. A leader may have
+ * changes that were never stored, so when it steps down it discards everything, and the log is read again.
  *
  * <p>The log calls this on threads of its own, one step after the other: with many objects, each step takes too long
  * for an event loop.
  */
 @ApiStatus.Internal
 public final class Partition implements Replica {
+  private final int index;
   private final KnownTypes types;
   private final ObjectServices services;
-  private final SessionTable sessions;
+  private final LoggedSessions sessions;
   private final LocalObjects objects;
   private final StandIns standIns;
   private final HostedActors actors;
-  private final Directory directory;
+  private final PartitionEvents events;
+  private final PartitionLayout firstLayout;
   private volatile ReplayedState replayed; // null while its objects run
+  private volatile PartitionLayout layout; // while they do: the latest that the log was given
 
-  public Partition(KnownTypes types, ObjectServices services, SessionTable sessions, LocalObjects objects,
-      StandIns standIns,
-      HostedActors actors, Directory directory) {
-    this.types = types;
+  /** @param firstLayout undivided for partition 0, whose log has the layout */
+  Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices services,
+      LoggedSessions sessions, PartitionEvents events) {
+    this.index = index;
+    this.firstLayout = firstLayout;
     this.services = services;
     this.sessions = sessions;
-    this.objects = objects;
-    this.standIns = standIns;
-    this.actors = actors;
-    this.directory = directory;
+    this.events = events;
+    types = host.types();
+    objects = host.objects();
+    standIns = host.standIns();
+    actors = host.actors();
     replayed = empty();
   }
 
   private ReplayedState empty() {
-    return new ReplayedState(types, services, standIns);
+    return new ReplayedState(types, services, standIns, firstLayout);
+  }
+
+  ObjectServices services() {
+    return services;
+  }
+
+  public LoggedSessions ledger() {
+    return sessions;
+  }
+
+  /** How many objects and actors it has, whether they run or not. */
+  public long size() {
+    return replayed != null ? objects() : objects.lastingIn(index) + actors.tableOf(index).map(ActorTable::size)
+        .orElse(0);
   }
 
   // ---------------------------------------------------------------- it follows
@@ -67,6 +92,9 @@ public final class Partition implements Replica {
   @Override
   public void replay(StoredRecord record) {
     replayed.replay(record);
+    if (record instanceof PartitionLayout read) {
+      events.layoutRead(read);
+    }
   }
 
   @Override
@@ -88,6 +116,10 @@ public final class Partition implements Replica {
   public synchronized void own() {
     long beganMs = services.time().nowMs();
     ReplayedState state = replayed;
+    layout = state.layout();
+    if (layout.isDivided()) {
+      log().divide(index, layout);
+    }
     replayed = null;
     sessions.serve(state.sessions());
     Map<String, RestoredObject> latest = new HashMap<>();
@@ -99,18 +131,38 @@ public final class Partition implements Replica {
       if (object instanceof OfActor one) {
         stored.add(one.actor());
       } else {
-        objects.restore(object);
+        objects.restore(object, index);
       }
     }
-    actors.own(stored);
+    actors.own(index, services, stored);
     objects.serve();
     sessions.restoring(objects.wakeAll());
-    directory.elected(services.time().nowMs() - beganMs);
+    events.elected(services.time().nowMs() - beganMs);
+  }
+
+  private ReplicatedLog log() {
+    if (services.journal() instanceof ReplicatedLog log) {
+      return log;
+    }
+    throw BadJournal.ofPartitions();
+  }
+
+  /** At the leader of partition 0. Completes when it is durable. */
+  public Future<Void> keep(PartitionLayout next, Journal ofTerm) {
+    layout = next; // before the journal: later snapshots must contain it
+    return ofTerm.append(next, Runnable::run);
+  }
+
+  /** At the leader: no message below this number will come from that partition again. */
+  public Future<Void> keepFloorOfMessages(int sender, long floor) {
+    Journal ofTerm = services.journal().current();
+    sessions.registry().advance(Caller.ofMessagesFrom(sender), floor);
+    return ofTerm.append(new SessionFloor(Caller.ofMessagesFrom(sender), floor), Runnable::run);
   }
 
   @Override
   public void disown() {
-    directory.deposed();
+    events.deposed();
   }
 
   @Override
@@ -118,7 +170,7 @@ public final class Partition implements Replica {
     if (replayed == null) {
       Unavailable reason = new Unavailable("the call did not run: another host owns the objects of the cluster "
           + "now; repeat the call");
-      Future.join(actors.disown(reason), objects.disown(reason)).onComplete(ended -> directory.discarded());
+      Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
       services.unfit().clear();
       sessions.disown();
     }
@@ -126,9 +178,9 @@ public final class Partition implements Replica {
   }
 
   /** Loads the dormant objects of a class that was registered now. */
-  public void typeHasCome(ObjectType type) {
-    objects.reload(dormant -> dormant.made().type().equals(type.name()) ? empty().load(dormant.made(), dormant.stored())
-        : dormant);
+  void typeHasCome(ObjectType type) {
+    objects.reload(index, dormant -> dormant.made().type().equals(type.name())
+        ? empty().load(dormant.made(), dormant.stored()) : dormant);
   }
 
   // ---------------------------------------------------------------- snapshots
@@ -136,7 +188,17 @@ public final class Partition implements Replica {
   @Override
   public synchronized List<StoredRecord> sessions() {
     SessionRegistry registry = replayed == null ? sessions.registry() : replayed.sessions();
+    PartitionLayout latest = replayed == null ? layout : replayed.layout();
     List<StoredRecord> records = registry.records();
+    if (latest.isDivided()) {
+      if (index == 0) {
+        records.add(0, latest);
+      }
+      if (replayed == null) { // the objects that were told these floors may be gone
+        sessions.all().forEach(session -> registry.advance(session.id(), session.floor()));
+      }
+      records.addAll(registry.recordsOfPartition());
+    }
     if (services.journal() instanceof ReplicatedLog) { // the clients of a host that is alone hear of their end at once
       records.addAll(registry.ends());
     }
@@ -149,8 +211,8 @@ public final class Partition implements Replica {
       Iterator<RestoredObject> all = replayed.objects().iterator();
       return () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().capture()) : Optional.empty());
     }
-    Iterator<LocalObject> entries = objects.lasting();
-    Capture ofActors = actors.leading().orElseThrow().capture();
+    Iterator<LocalObject> entries = objects.lasting(index);
+    Capture ofActors = actors.tableOf(index).orElseThrow().capture();
     return () -> next(entries).compose(object -> object.isPresent() ? Future.succeededFuture(object) : ofActors.next());
   }
 

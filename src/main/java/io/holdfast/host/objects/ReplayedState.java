@@ -11,7 +11,9 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -42,11 +44,16 @@ public final class ReplayedState {
   private final StandIns standIns;
   private final SessionRegistry sessions = new SessionRegistry();
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
-  private final StoredActor.Replay restoredActors = new StoredActor.Replay(sessions::lives);
+  private final StoredActor.Replay restoredActors = new StoredActor.Replay(sessions::mayRepeat, this::layout);
   private final AtomicLong facts = new AtomicLong();
+  private volatile PartitionLayout layout;
 
-  /** @param standIns null if the objects will not be called */
-  ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns) {
+  /**
+   * @param standIns null if the objects will not be called
+   * @param layout holds until the log has one
+   */
+  ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout) {
+    this.layout = layout;
     this.types = types;
     this.services = services;
     this.standIns = standIns;
@@ -54,7 +61,7 @@ public final class ReplayedState {
 
   /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
   public static ReplayedState withoutHost(Collection<ObjectType> types) {
-    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null);
+    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null, PartitionLayout.UNDIVIDED);
   }
 
   public KnownTypes types() {
@@ -63,6 +70,10 @@ public final class ReplayedState {
 
   public SessionRegistry sessions() {
     return sessions;
+  }
+
+  public PartitionLayout layout() {
+    return layout;
   }
 
   Collection<RestoredObject> objects() {
@@ -102,6 +113,10 @@ public final class ReplayedState {
       sessions.opened(opened);
     } else if (record instanceof SessionEnded ended) {
       sessions.ended(ended.session());
+    } else if (record instanceof SessionFloor floor) {
+      sessions.advance(floor.session(), floor.floor());
+    } else if (record instanceof PartitionLayout read && read.version() > layout.version()) {
+      layout = read;
     }
   }
 

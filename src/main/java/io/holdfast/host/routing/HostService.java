@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.backup.Backups;
 import io.holdfast.host.cluster.ClusterControl;
@@ -25,7 +26,6 @@ import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.ObjectPlaces;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.objects.WorkerObject;
-import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
@@ -48,9 +48,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +66,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class HostService implements HostOperations {
   private static final String ANONYMOUS_PREFIX = "~";
   private static final int LONGEST_PAGE = 1000;
-  /** Names looked at for one page: a filter that nothing passes must not hold the event loop. */
-  private static final int LONGEST_SCAN = 10_000;
   private static final int TRIES = 5;
   private static final TypeModel MODEL = TypeModel.of(HostOperations.class);
 
@@ -81,6 +77,7 @@ public final class HostService implements HostOperations {
   private final Supplier<String> ids;
   private final StandIns standIns;
   private final Backups backups;
+  private final Listing listing;
   private final Supplier<Stats> stats;
   private final HostOverview overview;
   private final boolean alone; // only this host is asked, as other nodes do it
@@ -95,12 +92,13 @@ public final class HostService implements HostOperations {
       Directory directory,
       Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
     this(settings, types, objects, actors, directory, ids, standIns,
-        new Backups(settings.getJournal(), ids, clock), stats, overview, false, Call.NO_DEADLINE, null);
+        new Backups(settings.getJournal(), ids, clock), new Listing(objects, actors, directory, clock), stats, overview,
+        false, Call.NO_DEADLINE, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
-      Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Supplier<Stats> stats,
-      HostOverview overview, boolean alone, long deadlineMs, String session) {
+      Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
+      Supplier<Stats> stats, HostOverview overview, boolean alone, long deadlineMs, String session) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -109,6 +107,7 @@ public final class HostService implements HostOperations {
     this.ids = ids;
     this.standIns = standIns;
     this.backups = backups;
+    this.listing = listing;
     this.stats = stats;
     this.overview = overview;
     this.alone = alone;
@@ -118,14 +117,14 @@ public final class HostService implements HostOperations {
 
   /** The same operations for this host alone. */
   HostService alone() {
-    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, stats, overview, true,
-        deadlineMs, session);
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, stats,
+        overview, true, deadlineMs, session);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
-    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, stats, overview,
-        alone, call.deadlineMs(), call.caller().session());
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, stats,
+        overview, alone, call.deadlineMs(), call.caller().session());
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -179,7 +178,7 @@ public final class HostService implements HostOperations {
 
   /** As above. @param loop where the object runs if it is made here; null for the next event loop */
   public Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
-    return directory.inAnyTerm(() -> createNow(type, name, options, loop));
+    return directory.inAnyTerm(name.orElse(""), () -> createNow(type, name, options, loop));
   }
 
   private Future<Created> createNow(String type, Optional<String> name, DictValue options, EventLoop loop) {
@@ -187,7 +186,7 @@ public final class HostService implements HostOperations {
       name.ifPresent(Names::requireValid);
       ObjectType known = types.find(type);
       boolean isOwners = name.isPresent() && !directory.spreadsObjects();
-      if (!directory.decides() && (isOwners || settings.isCallsOnly() || known == null)) {
+      if (!directory.decides(name.orElse("")) && (isOwners || settings.isCallsOnly() || known == null)) {
         return retry(TRIES, () -> createElsewhere(type, name, options, known));
       }
       boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
@@ -239,7 +238,7 @@ public final class HostService implements HostOperations {
     } else if (alone) {
       return Future.failedFuture(NodeLink.ELSEWHERE);
     }
-    Future<Created> made = askOwner("create", type, name, options);
+    Future<Created> made = askOwner(name.orElse(""), "create", type, name, options);
     return known == null || name.isEmpty() || settings.isCallsOnly() ? made
         : made.recover(e -> e instanceof BadArguments ? createHere(name.get(), type, options, known, e)
             : Future.failedFuture(e));
@@ -295,6 +294,9 @@ public final class HostService implements HostOperations {
       return existing(local, name.get(), type, wanted);
     } else if (at.isPresent()) {
       return ask(at.get(), "create", type, name, wanted.given());
+    } else if (name.isPresent() && directory.layout().keyOf(name.get()) != null) {
+      return Future.failedFuture(new BadArguments("no type is called '" + HoldfastException.shortened(type) + "' at "
+          + "this host, and an object that lives in a worker cannot have a {tag}; use a name without one"));
     } else if (!standIns.areHere()) {
       return Future.failedFuture(unknownType(type));
     }
@@ -354,11 +356,11 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<Created> find(String name) {
-    return directory.inAnyTerm(() -> findNow(name));
+    return directory.inAnyTerm(name, () -> findNow(name));
   }
 
   private Future<Created> findNow(String name) {
-    boolean led = directory.decides(); // before the lookup: a term that begins after it brings objects with it
+    boolean led = directory.decides(name); // before the lookup: a term that begins after it brings objects with it
     LocalObject local = objects.entry(name);
     return local == null || local.lasts && !led ? findElsewhere(name, led)
         : there(local, name).map(object -> described(object, false))
@@ -367,16 +369,16 @@ public final class HostService implements HostOperations {
 
   private Future<Created> findElsewhere(String name, boolean led) {
     return objects.whenGone(name).compose(gone -> {
-      if (directory.decides() && actors.tableOf(name) != null) {
+      if (directory.decides(name) && actors.tableOf(name) != null) {
         return Future.succeededFuture(HostedActors.found(name));
       }
       NoSuchObject unknownType = actors.unknownType(name);
       Optional<String> at = directory.placeOf(name);
       return at.isPresent() ? this.<Created>ask(at.get(), "find", name)
           .recover(e -> Future.failedFuture(e instanceof ObjectGone ? Missing.gone(name) : e))
-          : led && directory.decides()
+          : led && directory.decides(name)
               ? Future.failedFuture(unknownType == null ? Missing.noSuchObject(name) : unknownType)
-          : alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner("find", name);
+          : alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner(name, "find", name);
     });
   }
 
@@ -393,68 +395,16 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<Page> list(String prefix, String type, String after, int limit) {
-    Page here = listHere(prefix, type, after, limit);
-    if (alone) {
-      return Future.succeededFuture(here);
-    }
-    List<Future<Page>> pages = new ArrayList<>();
-    pages.add(objects.whenGone().map(here));
-    for (String node : directory.otherHosts()) {
-      pages.add(this.<Page>ask(node, "list", prefix, type, after, limit)
-          .recover(e -> directory.otherHosts().contains(node) ? Future.failedFuture(e)
-              : Future.succeededFuture(new Page(List.of(), Optional.empty())))); // it has left, and its objects with it
-    }
-    return Future.all(pages).map(all -> merge(all.list(), limit));
+    requireLimit(limit);
+    Listing.Query query = new Listing.Query(prefix, type, after, limit);
+    return alone ? Future.succeededFuture(listing.here(query).page())
+        : listing.everywhere(query, deadlineMs, node -> ask(node, "list", prefix, type, after, limit));
   }
 
   private static void requireLimit(int limit) {
     if (limit < 1 || limit > LONGEST_PAGE) {
       throw new BadArguments("'limit' must be 1 to " + LONGEST_PAGE + ", not " + limit);
     }
-  }
-
-  private Page listHere(String prefix, String type, String after, int limit) {
-    requireLimit(limit);
-    String from = after.compareTo(prefix) > 0 ? after : prefix;
-    boolean inclusive = !from.equals(after);
-    Page ofObjects = page(objects.all().tailMap(from, inclusive).entrySet().iterator(),
-        object -> Names.isAnonymous(object.name) ? null : object.shown(), prefix, type, after, limit);
-    return actors.leading().map(table -> merge(List.of(ofObjects,
-        page(table.from(from, inclusive), actor -> actor, prefix, type, after, limit)), limit)).orElse(ofObjects);
-  }
-
-  /** @param shown gives null for what is not listed */
-  private <T> Page page(Iterator<Map.Entry<String, T>> names, Function<T, JournalRecord.Made> shown, String prefix,
-      String type, String after, int limit) {
-    List<Listed> listed = new ArrayList<>();
-    String last = after;
-    int left = LONGEST_SCAN;
-    while (names.hasNext()) {
-      Map.Entry<String, T> one = names.next();
-      String name = one.getKey();
-      if (!name.startsWith(prefix)) {
-        break;
-      }
-      if (listed.size() == limit || left-- == 0) {
-        return new Page(listed, Optional.of(last));
-      }
-      last = name;
-      JournalRecord.Made object = shown.apply(one.getValue());
-      if (object != null && (type.isEmpty() || object.type().equals(type))) {
-        listed.add(new Listed(name, object.type(), object.incarnation(), directory.nodeId()));
-      }
-    }
-    return new Page(listed, Optional.empty());
-  }
-
-  /** The names up to where the shortest of the pages got. */
-  private static Page merge(List<Page> pages, int limit) {
-    Optional<String> bound = pages.stream().flatMap(page -> page.next().stream()).min(Comparator.naturalOrder());
-    List<Listed> all = pages.stream().flatMap(page -> page.objects().stream())
-        .filter(listed -> bound.isEmpty() || listed.name().compareTo(bound.get()) <= 0)
-        .sorted(Comparator.comparing(Listed::name)).toList();
-    return all.size() > limit ? new Page(all.subList(0, limit), Optional.of(all.get(limit - 1).name()))
-        : new Page(all, bound);
   }
 
   @Override
@@ -541,6 +491,17 @@ public final class HostService implements HostOperations {
     return atOwner(cluster -> cluster.move(host), "cluster_move", host);
   }
 
+  @Override
+  public Future<Integer> clusterPartitions(int count) {
+    ClusterControl cluster = cluster();
+    return atOwner(() -> cluster.divide(count), "cluster_partitions", count);
+  }
+
+  @Override
+  public Future<List<PartitionStatus>> partitions() {
+    return Future.succeededFuture(cluster().partitions());
+  }
+
   /** Changes the cluster here, or has its owner do so once: another owner would misunderstand a repeated call. */
   private Future<String> atOwner(Function<ClusterControl, Future<String>> change, String operation, Object argument) {
     ClusterControl cluster = cluster();
@@ -583,11 +544,11 @@ public final class HostService implements HostOperations {
 
   // ---------------------------------------------------------------- other nodes
 
-  /** Has the owner of the cluster's objects run one of these operations. It must be harmless to run it twice. */
+  /** Has the leader of the name's partition run one of these operations. It must be harmless to run it twice. */
   @SuppressWarnings("unchecked") // the model knows the result's type
-  private <T> Future<T> askOwner(String operation, Object... arguments) {
+  private <T> Future<T> askOwner(String name, String operation, Object... arguments) {
     OperationModel model = MODEL.operation(operation);
-    return directory.askLeader(call(model, operation, arguments)).map(result -> (T) model.resultObject(result));
+    return directory.askLeader(name, call(model, operation, arguments)).map(result -> (T) model.resultObject(result));
   }
 
   private CallData call(OperationModel model, String operation, Object... arguments) {

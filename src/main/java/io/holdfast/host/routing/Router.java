@@ -13,6 +13,7 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
@@ -21,6 +22,7 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
@@ -33,6 +35,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -48,12 +51,14 @@ public final class Router implements Routes {
   private final HostService host;
   private final HostService hostAlone; // for other nodes
   private final SessionTable sessions;
+  private final Partitions partitions;
   private final AccessFilter accessFilter;
   private volatile boolean opened;
   private volatile boolean closed;
 
   public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
-      SessionTable sessions) {
+      SessionTable sessions, Partitions partitions) {
+    this.partitions = partitions;
     this.actors = actors;
     this.sessions = sessions;
     this.objects = objects;
@@ -121,7 +126,19 @@ public final class Router implements Routes {
     if (closed || !opened) { // before it is open, the journal may still bring the object back
       call.fail(new Unavailable(call + " did not run: this host " + (closed ? "has stopped, or is stopping"
           : "is starting; try again in a moment")));
-    } else if (call.caller().repeatable() && changesNames(call)) {
+    } else if (call.caller().session() != null && partitionOf(call) > 0) { // which trusts this node to know the session
+      sessions.admit(call, () -> routeOnce(call, service));
+    } else {
+      routeOnce(call, service);
+    }
+  }
+
+  private int partitionOf(Call call) {
+    return directory.layout().partitionOf(call.target().name());
+  }
+
+  private void routeOnce(Call call, HostOperations service) {
+    if (call.caller().repeatable() && changesNames(call)) {
       callOnce(call, service);
     } else {
       route(call, service);
@@ -141,11 +158,7 @@ public final class Router implements Routes {
     }
     Future<Value> answer;
     try {
-      answer = session.once(call, first -> {
-        PromisedCall inner = PromisedCall.inPlaceOf(call, call.data());
-        inner.answer().onComplete(first);
-        route(inner, service);
-      });
+      answer = session.once(call, first -> route(first, service));
     } catch (HoldfastException refused) {
       call.fail(refused);
       return;
@@ -171,7 +184,7 @@ public final class Router implements Routes {
   public boolean callHere(Call call) {
     if (closed) {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
-    } else if (call.caller().repeatable() && changesNames(call) && directory.decides()) {
+    } else if (call.caller().repeatable() && changesNames(call) && directory.decides() && partitionOf(call) == 0) {
       callOnce(call, hostAlone);
     } else {
       return callHere(call, hostAlone);
@@ -180,13 +193,16 @@ public final class Router implements Routes {
   }
 
   private boolean callHere(Call call, HostOperations service) {
+    if (directory.layout().isDivided() && answersRepeatedDrop(call)) {
+      return true;
+    }
     String name = call.target().name();
     ObjectVerticle running = objects.running(name);
     if (running != null) {
       if (running.lasts() && !directory.takes(call)) {
         return false;
       }
-      sessions.admit(call, () -> dispatch(call, running));
+      running.sessions().admit(call, () -> dispatch(call, running));
       return true;
     }
     if (name.isEmpty()) {
@@ -199,9 +215,20 @@ public final class Router implements Routes {
     } else if (beingMade.lasts && !directory.takes(call)) {
       return false;
     }
-    beingMade.made().onSuccess(made -> sessions.admit(call, () -> dispatch(call, made)))
+    beingMade.made().onSuccess(made -> made.sessions().admit(call, () -> dispatch(call, made)))
         .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
     return true;
+  }
+
+  /** Only the partition of an object has the record of the call that has dropped it. */
+  private boolean answersRepeatedDrop(Call call) {
+    int partition = call.caller().repeatable() && call.operation().equals("drop") ? partitionOf(call) : 0;
+    Future<Void> earlier = partition == 0 || !directory.takes(call) ? null
+        : partitions.sessionsOf(partition).map(own -> own.earlierDrop(call.caller())).orElse(null);
+    if (earlier != null) {
+      earlier.onSuccess(durable -> call.succeed(Value.none())).onFailure(e -> call.fail(Call.errorOf(e)));
+    }
+    return earlier != null;
   }
 
   /** @return false if the name is no actor's, or another host runs the actors */
@@ -218,7 +245,7 @@ public final class Router implements Routes {
     } else if (!directory.takes(call)) {
       return false;
     } else if (!refusesAsStale(call)) {
-      sessions.admit(call, () -> table.call(call));
+      table.sessions().admit(call, () -> table.call(call));
     }
     return true;
   }
@@ -235,18 +262,18 @@ public final class Router implements Routes {
   private void dispatch(Call call, ObjectVerticle object) {
     if (object.lasts() && refusesAsStale(call)) {
       return;
-    } else if (!call.operation().equals(JointTurn.OPERATION)) {
-      object.dispatch(call);
-      return;
     }
-    JointTurn batch;
+    Call turn;
     try {
-      batch = new JointTurn(call, other -> besides(object, other));
-    } catch (HoldfastException malformed) {
-      call.fail(malformed);
+      if (Caller.isOfOtherPartition(call.caller().session())) { // an earlier object of this name may have had it
+        object.sessions().requireUndelivered(call);
+      }
+      turn = call.operation().equals(JointTurn.OPERATION) ? new JointTurn(call, other -> besides(object, other)) : call;
+    } catch (HoldfastException refused) {
+      call.fail(refused);
       return;
     }
-    object.dispatch(batch);
+    object.dispatch(turn);
   }
 
   /** Another object for a batch. Fails if it does not live here. */
@@ -255,9 +282,13 @@ public final class Router implements Routes {
     LocalObject entry = objects.entry(name);
     if (entry == null && actors.reserves(name)) {
       return Future.failedFuture(ActorTable.takesNoBatch(name));
+    } else if (!Objects.equals(directory.layout().keyOf(name), directory.layout().keyOf(first.runtime().name()))) {
+      return Future.failedFuture(new BadArguments("'" + first.runtime().name() + "' and '" + name + "' are not bound "
+          + "to be in the same partition, so they cannot be in one batch; let both names begin with the same {tag}, or "
+          + "neither with one"));
     }
     return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
-        directory.decides() && directory.placeOf(name).isEmpty()
+        directory.decides(name) && directory.placeOf(name).isEmpty()
             ? Missing.of(other, Missing.noSuchObject(name))
             : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
                 + "', so they cannot be in one batch; make both durable, or call them one by one")));

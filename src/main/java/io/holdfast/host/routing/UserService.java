@@ -3,6 +3,7 @@ package io.holdfast.host.routing;
 import io.holdfast.access.Decision;
 import io.holdfast.access.Principal;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.BatchedCall;
@@ -120,6 +121,19 @@ final class UserService implements HostOperations {
   public Future<String> clusterMove(Optional<String> other) {
     require("cluster_move", false);
     return host.clusterMove(other);
+  }
+
+  @Override
+  public Future<Integer> clusterPartitions(int count) {
+    require("cluster_partitions", false);
+    return host.clusterPartitions(count);
+  }
+
+  /** The same permission as for {@link #clusterStatus}. */
+  @Override
+  public Future<List<PartitionStatus>> partitions() {
+    require("cluster_status", true);
+    return host.partitions();
   }
 
   @Override

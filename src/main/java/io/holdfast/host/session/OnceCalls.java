@@ -5,9 +5,9 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -20,45 +20,48 @@ final class OnceCalls {
   /** The most answers kept for a session that does not confirm them. */
   static final int MOST_KEPT = 10_000;
 
-  private final TreeMap<Long, Future<Value>> answers = new TreeMap<>();
+  /** @param run the call that gives the answer; null if it has run before this host was started or elected */
+  private record Answer(Future<Value> future, Call run) {
+  }
+
+  private final TreeMap<Long, Answer> answers = new TreeMap<>();
 
   /**
-   * @param operation the name of the operation
    * @param floor the session has all answers below this number
-   * @param mayHaveCopies see {@link Call#mayHaveCopies}
-   * @param start runs a new call, and completes the promise with its answer
+   * @param route runs a call in place of a new one
    */
-  Future<Value> call(long callId, String operation, long floor, boolean mayHaveCopies,
-      Consumer<Promise<Value>> start) {
-    Promise<Value> mine = Promise.promise();
+  Future<Value> call(Call call, long floor, Consumer<Call> route) {
+    long callId = call.caller().callId();
+    PromisedCall run;
     synchronized (this) {
       answers.headMap(floor).clear();
       if (callId < floor) {
         throw new BadArguments("call " + callId + " did not run: it is below the floor " + floor
             + ", so its session has the answer already");
       }
-      Future<Value> there = answers.get(callId);
-      if (there != null) {
-        return there;
+      Answer there = answers.get(callId);
+      if (there != null && there.run != call) { // else it has come back from a leader that is lost, and must go on
+        return there.future;
       }
-      if (answers.size() >= MOST_KEPT) {
-        throw new Unavailable(operation + " did not run: the session has " + MOST_KEPT + " unacknowledged answers "
-            + "of making and dropping objects, the limit; send a higher floor with the next call");
+      if (there == null && answers.size() >= MOST_KEPT) {
+        throw new Unavailable(call.operation() + " did not run: the session has " + MOST_KEPT + " unacknowledged "
+            + "answers of making and dropping objects, the limit; send a higher floor with the next call");
       }
-      answers.put(callId, mine.future());
+      run = PromisedCall.inPlaceOf(call, call.data());
+      answers.put(callId, new Answer(run.answer(), run));
     }
-    mine.future().onFailure(failed -> {
-      if (!(failed instanceof Unknown || mayHaveCopies && failed instanceof NoSuchObject)) {
+    run.answer().onFailure(failed -> {
+      if (!(failed instanceof Unknown || call.mayHaveCopies() && failed instanceof NoSuchObject)) {
         forget(callId);
       }
     });
-    start.accept(mine);
-    return mine.future();
+    route.accept(run);
+    return run.answer();
   }
 
   /** A call succeeded without a result, before this host was started or elected. */
   synchronized void restore(long callId) {
-    answers.put(callId, Future.succeededFuture(Value.none()));
+    answers.put(callId, new Answer(Future.succeededFuture(Value.none()), null));
   }
 
   private synchronized void forget(long callId) {

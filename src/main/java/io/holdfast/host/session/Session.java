@@ -8,7 +8,6 @@ import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +74,7 @@ public final class Session {
   private boolean isHeard; // likewise: there was a call since the last sweep
   private volatile long lastCallMs; // to within a sweep: calls read no clock for it
   private long sweptFloor;
+  private long reportedFloor; // on the core's thread
   private Iterator<SessionLedger.Member> sweeping; // null between sweeps
 
   // guarded by this
@@ -297,9 +297,16 @@ public final class Session {
     return floor;
   }
 
+  /** Whether the floor has risen since this was last asked. */
+  public boolean takeFloorNews() {
+    long before = reportedFloor;
+    reportedFloor = floor;
+    return reportedFloor > before;
+  }
+
   /** Runs a call that creates or drops an object. It runs once, however often it is sent. */
-  public Future<Value> once(Call call, Consumer<Promise<Value>> start) {
-    return onceCalls.call(call.caller().callId(), call.operation(), floor, call.mayHaveCopies(), start);
+  public Future<Value> once(Call call, Consumer<Call> route) {
+    return onceCalls.call(call, floor, route);
   }
 
   /** Whether an object may have something of the session, or has had it. */

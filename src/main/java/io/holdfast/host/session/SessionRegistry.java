@@ -3,10 +3,12 @@ package io.holdfast.host.session;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.Caller;
+import io.holdfast.object.SessionLedger;
 import io.holdfast.wire.LruMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,19 +37,30 @@ public final class SessionRegistry {
   private final Map<String, Long> floors = new ConcurrentHashMap<>(); // of all sessions, also of those without a lease
   /**
    * The latest sessions that have ended. A host that was cut off does not know it, and may still have their calls. If
-   * such a session came back, a call that has run would run again, because its answer is forgotten.
+   * such a session came back, a call that has run would run again, because its answer is forgotten. Each has its
+   * last floor.
    */
-  private final Map<String, Boolean> ended = Collections.synchronizedMap(new LruMap<>(MOST_ENDED));
+  private final Map<String, Long> ended = Collections.synchronizedMap(new LruMap<>(MOST_ENDED));
 
   public void opened(SessionOpened session) {
     opened.put(session.session(), session);
   }
 
   public void ended(String id) {
+    ended(id, 0);
+  }
+
+  synchronized void ended(String id, long floor) {
+    long last = Math.max(floor, floor(id));
     opened.remove(id);
     drops.remove(id);
+    ended.put(id, last);
     floors.remove(id);
-    ended.put(id, true);
+  }
+
+  /** The session has, or had at its end, the answers of all its calls below this number. */
+  public synchronized void advance(String id, long floor) {
+    (hasEnded(id) ? ended : floors).merge(id, floor, Math::max);
   }
 
   boolean hasEnded(String id) {
@@ -65,7 +78,7 @@ public final class SessionRegistry {
   public void progress(List<Progress> progress) {
     for (Progress one : progress) {
       // An object that forgets a session still names it in a turn.
-      if (!hasEnded(one.session()) && !one.session().equals(Caller.OF_MESSAGES)) {
+      if (!hasEnded(one.session()) && !Caller.isOfMessages(one.session())) {
         floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
       }
     }
@@ -82,7 +95,7 @@ public final class SessionRegistry {
 
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
   List<String> known() {
-    return floors.keySet().stream().filter(id -> !opened.containsKey(id)).toList();
+    return floors.keySet().stream().filter(id -> !opened.containsKey(id) && !Caller.isOfMessages(id)).toList();
   }
 
   /** Whether the session has made a change, and has not ended. */
@@ -90,8 +103,15 @@ public final class SessionRegistry {
     return floors.containsKey(id);
   }
 
+  /** See {@link SessionLedger#mayRepeat}. */
+  public boolean mayRepeat(String id, long latest) {
+    return Caller.isOfOtherPartition(id) ? latest >= floor(id) : lives(id);
+  }
+
+  /** Also of a session that has ended lately. */
   public long floor(String id) {
-    return floors.getOrDefault(id, 0L);
+    Long floor = floors.get(id);
+    return floor != null ? floor : ended.getOrDefault(id, 0L);
   }
 
   Set<Long> drops(String id) {
@@ -104,6 +124,25 @@ public final class SessionRegistry {
     new TreeMap<>(drops).forEach((id, calls) -> {
       if (opened.containsKey(id)) {
         new TreeSet<>(calls).forEach(call -> records.add(new KeptDrop(new CallNumber(id, call))));
+      }
+    });
+    return records;
+  }
+
+  /**
+   * What the snapshot of a partition has besides: other partitions ask for the floors, and only partition 0 knows which
+   * sessions have leases.
+   */
+  public List<StoredRecord> recordsOfPartition() {
+    Map<String, Long> all = new TreeMap<>(floors);
+    synchronized (ended) {
+      all.putAll(ended);
+    }
+    List<StoredRecord> records = new ArrayList<>();
+    all.forEach((id, floor) -> {
+      records.add(new SessionFloor(id, floor));
+      if (!opened.containsKey(id)) {
+        drops(id).forEach(call -> records.add(new KeptDrop(new CallNumber(id, call))));
       }
     });
     return records;

@@ -8,12 +8,12 @@ import io.holdfast.host.link.NodeCall;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
-import io.holdfast.object.SessionLedger;
 import io.holdfast.overview.Client;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ import org.jetbrains.annotations.ApiStatus;
  * their own clients and objects need. Thread-safe.
  */
 @ApiStatus.Internal
-public final class SessionTable implements SessionLedger {
+public final class SessionTable implements LoggedSessions {
   /** How often objects are told which stored answers clients have received, and how many objects at a time. */
   public static final long SWEEP_EVERY_MS = 1_000;
   private static final int SWEEP_MEMBERS = 2_000;
@@ -61,6 +61,7 @@ public final class SessionTable implements SessionLedger {
   private volatile Future<?> restored = Future.succeededFuture();
   private volatile SessionRegistry registry = new SessionRegistry(); // of the latest term of this host
   private volatile SessionLeader cluster; // null if this host is alone
+  private volatile OtherPartitions partitions; // likewise
 
   /**
    * @param ids creates unguessable ids that begin with this node's id
@@ -83,8 +84,13 @@ public final class SessionTable implements SessionLedger {
   }
 
   /** From now on, the leader of the cluster keeps the sessions. */
-  public void openToCluster(SessionLeader leader) {
+  public void openToCluster(SessionLeader leader, OtherPartitions others) {
+    partitions = others;
     cluster = leader;
+  }
+
+  private boolean hasPartitions() {
+    return partitions != null && partitions.exist();
   }
 
   private boolean isKeptHere() {
@@ -207,11 +213,18 @@ public final class SessionTable implements SessionLedger {
    * @return whether any object has answered true
    */
   public Future<Boolean> settle(Session session, String operation, List<Value> calls) {
+    Future<Boolean> first = settleInFirstPartition(session, operation, calls);
+    return !hasPartitions() ? first
+        : partitions.settle(session.id(), operation, calls).compose(other -> first.map(own -> own || other));
+  }
+
+  /** As above, at the objects of partition 0 and those in memory. */
+  public Future<Boolean> settleInFirstPartition(Session session, String operation, List<Value> calls) {
     return isKeptHere() ? restored.compose(awake -> session.settle(operation, calls, member -> true))
         : cluster.settle(session, operation, calls);
   }
 
-  /** Objects from the journal enlist one after the other. @param all completes when the last one has */
+  @Override
   public void restoring(Future<?> all) {
     restored = all;
   }
@@ -258,9 +271,10 @@ public final class SessionTable implements SessionLedger {
   private Future<Void> ended(Session session) {
     SessionRegistry ofTerm = registry; // first: the next term has another
     if (!isKeptHere()) {
+      noteEnd(session);
       return forget(session, () -> session.isAdopted() ? Future.succeededFuture() : cluster.end(session));
     }
-    ofTerm.ended(session.id());
+    ofTerm.ended(session.id(), session.floor());
     return forget(session, () -> !isInJournal(session) ? Future.succeededFuture()
         : cluster == null ? keepEnd(session.id()) : cluster.end(session));
   }
@@ -270,7 +284,7 @@ public final class SessionTable implements SessionLedger {
    * the client may have gone on at the next one long ago.
    */
   private void expired(Session session) {
-    registry.ended(session.id());
+    registry.ended(session.id(), session.floor());
     remove(session);
     keepEnd(session.id()).onComplete(kept -> {
       if (kept.succeeded() || cluster == null) {
@@ -293,8 +307,8 @@ public final class SessionTable implements SessionLedger {
 
   /** At the leader: a node, perhaps this one, says that the session has ended. Completes when that is durable. */
   public Future<Void> end(String id, long floor) {
-    registry.ended(id);
     Session session = sessions.get(id);
+    registry.ended(id, Math.max(floor, session == null ? 0 : session.floor()));
     if (session == null || !session.end()) {
       return keepEnd(id);
     }
@@ -303,6 +317,9 @@ public final class SessionTable implements SessionLedger {
   }
 
   private Future<Void> keepEnd(String id) {
+    if (hasPartitions()) { // they may hear of the end from the next leader
+      journal.append(new SessionFloor(id, registry.floor(id)), Runnable::run);
+    }
     return journal.append(new SessionEnded(id), Runnable::run);
   }
 
@@ -326,12 +343,13 @@ public final class SessionTable implements SessionLedger {
    * change. No restart of a single host brings it back, but the next leader of a cluster would wait for its node.
    */
   private boolean isInJournal(Session session) {
-    return session.leaseMs() > 0 || cluster != null && session.hasHadMembers();
+    return session.leaseMs() > 0 || cluster != null && session.hasHadMembers() || hasPartitions();
   }
 
   // ---------------------------------------------------------------- this host leads
 
-  /** Takes over the sessions of the log. Their leases start to run, until their nodes say that they are in use. */
+  /** Their leases start to run, until their nodes say that they are in use. */
+  @Override
   public void serve(SessionRegistry ofLog) {
     registry = ofLog;
     for (Session session : sessions.values()) { // an earlier leader may have ended them while it could not say so
@@ -353,9 +371,17 @@ public final class SessionTable implements SessionLedger {
     }
   }
 
-  /** What the log says of sessions, while this host leads. */
+  @Override
   public SessionRegistry registry() {
     return registry;
+  }
+
+  /** At the leader: the session, if it lives or may. Its node has a while to say so. Null if it has ended. */
+  public Session findOrExpect(String id) {
+    if (!sessions.containsKey(id) && !hasEnded(id)) {
+      expect(id);
+    }
+    return sessions.get(id);
   }
 
   /** Whether the session has ended lately. Other nodes may not know it yet. */
@@ -370,7 +396,8 @@ public final class SessionTable implements SessionLedger {
 
   // ---------------------------------------------------------------- other nodes
 
-  /** Another node keeps the sessions now. Those of this node's clients and objects stay. */
+  /** The sessions of this node's clients and objects stay. */
+  @Override
   public void disown() {
     for (Session session : sessions.values()) {
       if (!session.isAttachedHere()) {
@@ -416,7 +443,11 @@ public final class SessionTable implements SessionLedger {
       keep(opened).onComplete(kept);
       return kept.future();
     }
+    boolean wasExpected = isNew && session.isAdopted() && registry.find(opened.session()) == null;
     session.known(opened);
+    if (wasExpected) { // a partition has asked about it before its node could speak
+      session.quietWhen(keep(opened));
+    }
     if (number < session.connections() && session.attachment() != null) {
       return elsewhere.displaced();
     }
@@ -458,11 +489,30 @@ public final class SessionTable implements SessionLedger {
   private void endedElsewhere(Session session) {
     Session.Attachment attachment = session.attachment();
     if (session.end()) { // first: whoever hears of the end may look at the session
+      noteEnd(session);
       forget(session, Future::succeededFuture);
     }
     if (attachment != null) {
       attachment.displaced();
     }
+  }
+
+  /** For {@link #lastFloor}, which objects in the memory of this node ask for. */
+  private void noteEnd(Session session) {
+    if (hasPartitions()) {
+      registry.ended(session.id(), session.floor());
+    }
+  }
+
+  /** Asking ends the session everywhere. An object of a term that is over takes all for ended, and must not ask. */
+  @Override
+  public Future<Long> lastFloor(String session, long floor) {
+    long known = Math.max(floor, registry.floor(session));
+    return hasPartitions() && hasEnded(session) ? lastFloorOfEnded(session, known) : Future.succeededFuture(known);
+  }
+
+  Future<Long> lastFloorOfEnded(String session, long floor) {
+    return partitions.lastFloor(session, floor);
   }
 
   /** Returns the session with this id if it lives. */
@@ -488,7 +538,7 @@ public final class SessionTable implements SessionLedger {
 
   // ---------------------------------------------------------------- for people
 
-  /** All sessions; of adopted ones this node knows only the id. */
+  @Override
   public Stream<Session> all() {
     return sessions.values().stream();
   }
@@ -496,7 +546,7 @@ public final class SessionTable implements SessionLedger {
   @Override
   public Client client(String id) {
     Session session = id == null ? null : sessions.get(id);
-    if (id != null && isOfMessages(id)) {
+    if (id != null && Caller.isOfMessages(id)) {
       return new Client("a message of an actor", Optional.empty());
     }
     return session == null ? new Client(id == null ? "" : endedNames.getOrDefault(id, ""), Optional.empty())
@@ -520,7 +570,7 @@ public final class SessionTable implements SessionLedger {
 
   /** The call enters a cluster here. Another node may still hold a copy that its client has sent there before. */
   public void enters(Call call) {
-    if (cluster != null && call.caller().repeatable() && !isOfMessages(call.caller().session())) {
+    if (cluster != null && call.caller().repeatable() && !Caller.isOfMessages(call.caller().session())) {
       Session session = sessions.get(call.caller().session());
       if (session == null || !session.hasOneWay()) {
         call.mayBeCopy();
@@ -537,7 +587,7 @@ public final class SessionTable implements SessionLedger {
         ofBus.called();
       }
     }
-    if (others == null || call.caller().session() == null || isOfMessages(call.caller().session())) {
+    if (others == null || call.caller().session() == null || Caller.isOfMessages(call.caller().session())) {
       next.run();
       return;
     }
@@ -556,23 +606,19 @@ public final class SessionTable implements SessionLedger {
   @Override
   public boolean enlist(String session, Member member) {
     Session found = sessions.get(session);
-    return found == null ? isOfMessages(session) : found.enlist(member);
-  }
-
-  /** That session is in no table, because it has no lease and never ends. */
-  private static boolean isOfMessages(String session) {
-    return session.equals(Caller.OF_MESSAGES);
+    return found == null ? Caller.isOfMessages(session) : found.enlist(member);
   }
 
   @Override
   public boolean isOver(String session) {
-    return !sessions.containsKey(session) && !isOfMessages(session);
+    return !sessions.containsKey(session) && !Caller.isOfMessages(session);
   }
 
   @Override
   public boolean hasRead(String session, long callId) {
     Session found = sessions.get(session);
-    return found != null && callId < found.floor();
+    return found != null ? callId < found.floor()
+        : Caller.isOfOtherPartition(session) && callId < registry.floor(session);
   }
 
   @Override

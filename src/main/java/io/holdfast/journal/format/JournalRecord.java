@@ -10,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public sealed interface JournalRecord
     permits JournalRecord.Made, TurnRecord, BatchRecord, JournalRecord.Dropped,
-    JournalRecord.SessionOpened, JournalRecord.SessionEnded {
+    JournalRecord.SessionOpened, JournalRecord.SessionEnded, JournalRecord.SessionFloor, PartitionLayout {
 
   /** An object was created. The facts of its incarnation follow. */
   record Made(String object, long incarnation, String type, DictValue options) implements JournalRecord, StoredRecord {
@@ -40,6 +40,10 @@ public sealed interface JournalRecord
     public String toString() {
       return "SessionOpened[" + session + "]";
     }
+  }
+
+  /** The session has the answers of all its calls below this number. Only clusters with partitions write this. */
+  record SessionFloor(String session, long floor) implements JournalRecord, StoredRecord {
   }
 
   /** The session has ended. Nobody can resume it. */

@@ -7,8 +7,12 @@ import org.jetbrains.annotations.ApiStatus;
 /** What the head of each entry says of the whole log. Neither of the two ever becomes less. Thread-safe. */
 @ApiStatus.Internal
 public final class LogHead {
+  private record Share(int partition, int count) {
+  }
+
   private final AtomicInteger protocol;
   private final AtomicLong numbers;
+  private volatile Share share; // null unless the cluster has partitions
 
   /**
    * @param protocol in which entries are written, see {@link Protocol}
@@ -39,6 +43,14 @@ public final class LogHead {
   }
 
   public long newNumber() {
-    return numbers.incrementAndGet();
+    Share own = share;
+    return own == null ? numbers.incrementAndGet()
+        : numbers.updateAndGet(last -> last + 1 + Math.floorMod(own.partition - last - 1, own.count));
+  }
+
+  /** From now on it gives only numbers that no other partition gives, so that an export can join their logs. */
+  public void divide(int partition, PartitionLayout layout) {
+    share = new Share(partition, layout.count());
+    follow(PartitionLayout.PROTOCOL, layout.firstNumber());
   }
 }

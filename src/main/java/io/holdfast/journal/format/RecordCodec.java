@@ -10,6 +10,7 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -36,6 +37,8 @@ public final class RecordCodec {
   static final int SESSION_OPENED = 4;
   static final int SESSION_ENDED = 5;
   static final int BATCH = 6;
+  static final int SESSION_FLOOR = 7;
+  static final int LAYOUT = 8;
   static final int KEPT = 16;
   static final int KEPT_FACTS = 17;
   static final int KEPT_DROP = 18;
@@ -69,6 +72,10 @@ public final class RecordCodec {
           .text(opened.user());
     } else if (record instanceof SessionEnded ended) {
       out.octet(SESSION_ENDED).text(ended.session());
+    } else if (record instanceof SessionFloor floor) {
+      out.octet(SESSION_FLOOR).text(floor.session()).number(floor.floor());
+    } else if (record instanceof PartitionLayout layout) {
+      out.octet(LAYOUT).value(layout.toValue());
     } else if (record instanceof BatchRecord batch) {
       out.octet(BATCH).number(batch.turns().size());
       batch.turns().forEach(turn -> out.bytes(encode(turn)));
@@ -238,6 +245,8 @@ public final class RecordCodec {
       case DROPPED -> dropped(in);
       case SESSION_OPENED -> new SessionOpened(in.text(), in.bytes(), in.number(), in.text());
       case SESSION_ENDED -> new SessionEnded(in.text());
+      case SESSION_FLOOR -> new SessionFloor(in.text(), in.number());
+      case LAYOUT -> PartitionLayout.of(in.dict());
       case KEPT -> kept(in);
       case KEPT_FACTS -> new KeptFacts(in.number(), facts(in));
       case KEPT_DROP -> new KeptDrop(new CallNumber(in.text(), in.number()));

@@ -1,5 +1,6 @@
 package io.holdfast.journal.raft;
 
+import io.holdfast.journal.write.VoterIds;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,6 @@ public final class VoterAddresses {
 
   /** Null if the voter has not been in the cluster since this process started. */
   static InetSocketAddress of(String id) {
-    return ADDRESSES.get(id);
+    return ADDRESSES.get(VoterIds.hostOf(id));
   }
 }

@@ -10,6 +10,8 @@ import java.nio.channels.SocketChannel;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
 /**
  * A connection between two voters, with mutual TLS. A frame is its kind, its length in 4 bytes, and one of Ratis's
@@ -32,6 +34,16 @@ final class VoterConnection {
   }
 
   record VoterFrame(FrameKind kind, byte[] body) {
+    /** The voter that a request is for; empty if it names none. Each of Ratis's requests begins with its envelope. */
+    String addressee() {
+      try {
+        CodedInputStream request = CodedInputStream.newInstance(body);
+        request.readTag();
+        return RaftRpcRequestProto.parseFrom(request.readByteBuffer()).getReplyId().toStringUtf8();
+      } catch (IOException noRequest) {
+        return "";
+      }
+    }
   }
 
   private final SocketChannel channel; // unlike a plain socket, it lets Ratis interrupt a thread that waits

@@ -10,6 +10,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,10 +24,14 @@ import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Answers the requests of other voters. Each connection has a thread, and one request at a time. */
+/**
+ * Answers the requests of other voters. Each connection has a thread, and one request at a time. All partitions of a
+ * host share the listener of partition 0.
+ */
 final class VoterListener {
   /** Each other voter needs three at most. Beyond this, a new connection displaces a stranger, or the most silent. */
   static final int MOST_CONNECTIONS = 64;
+  private static final int MORE_FOR_EACH_PARTITION = 12;
   private static final long ACCEPT_AGAIN_NS = 100_000_000;
 
   /** Gives a request to Ratis. While this blocks, nothing tells the sender that this voter lives. */
@@ -34,26 +39,41 @@ final class VoterListener {
     CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException;
   }
 
+  /** A voter of this host. */
+  static final class Addressee {
+    private final Responder responder;
+    private final Consumer<FrameKind> whenClosed;
+    private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
+
+    /** @param whenClosed gets the kind of the last request of each connection that ends after one */
+    Addressee(Responder responder, Consumer<FrameKind> whenClosed) {
+      this.responder = responder;
+      this.whenClosed = whenClosed;
+    }
+
+    /** Fails the requests that wait now. Their senders would wait for as long as this voter says that it is busy. */
+    void failWaiting() {
+      epoch.incrementAndGet();
+    }
+  }
+
   private final SSLContext tls;
   private final LongSupplier nanos;
-  private final Responder responder;
-  private final Consumer<FrameKind> whenClosed;
+  private final Addressee first;
+  private final Map<String, Addressee> others = new ConcurrentHashMap<>(); // by their ids
   private final ServerSocketChannel socket;
   private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
-  private final AtomicLong epoch = new AtomicLong(); // requests of an earlier one get no reply from Ratis
 
   /**
    * @param address with port 0 for any free one
-   * @param whenClosed gets the kind of the last request of each connection that ends after one
+   * @param first gets all requests that are for no other
    * @throws BadJournal if the port is taken
    */
-  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Responder responder,
-      Consumer<FrameKind> whenClosed) throws IOException {
+  VoterListener(InetSocketAddress address, SSLContext tls, LongSupplier nanos, Addressee first) throws IOException {
     this.tls = tls;
     this.nanos = nanos;
-    this.responder = responder;
-    this.whenClosed = whenClosed;
+    this.first = first;
     socket = ServerSocketChannel.open();
     try { // the connections of a killed process linger for a minute
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, MOST_CONNECTIONS * 2);
@@ -70,11 +90,20 @@ final class VoterListener {
     return (InetSocketAddress) socket.socket().getLocalSocketAddress();
   }
 
+  void add(String voter, Addressee addressee) {
+    others.put(voter, addressee);
+  }
+
+  void remove(Addressee addressee) {
+    others.values().remove(addressee);
+    addressee.failWaiting();
+  }
+
   private void accept() {
     while (socket.isOpen()) {
       try {
         VoterConnection next = new VoterConnection(socket.accept(), nanos);
-        if (connections.size() >= MOST_CONNECTIONS) {
+        if (connections.size() >= MOST_CONNECTIONS + MORE_FOR_EACH_PARTITION * others.size()) {
           connections.stream().min(Comparator.comparing(VoterConnection::isTrusted)
               .thenComparingLong(each -> -each.silentMs())).ifPresent(this::end);
         }
@@ -88,12 +117,14 @@ final class VoterListener {
 
   private void serve(VoterConnection connection) {
     FrameKind last = null;
+    Addressee addressee = first;
     try {
       connection.shakeHands(tls, false);
       while (socket.isOpen()) {
         VoterFrame request = connection.readRequest();
         last = request.kind();
-        answer(connection, request);
+        addressee = others.isEmpty() ? first : others.getOrDefault(request.addressee(), first);
+        answer(connection, request, addressee);
       }
     } catch (IOException | InterruptedException over) {
       // a voter connects again, and a stranger is not worth a line
@@ -101,15 +132,16 @@ final class VoterListener {
       end(connection);
     }
     if (last != null) {
-      whenClosed.accept(last);
+      addressee.whenClosed.accept(last);
     }
   }
 
-  private void answer(VoterConnection connection, VoterFrame request) throws IOException, InterruptedException {
-    long began = epoch.get();
+  private void answer(VoterConnection connection, VoterFrame request, Addressee addressee)
+      throws IOException, InterruptedException {
+    long began = addressee.epoch.get();
     CompletableFuture<? extends MessageLite> reply;
     try {
-      reply = responder.answer(request);
+      reply = addressee.responder.answer(request);
     } catch (IOException | RuntimeException e) {
       reply = CompletableFuture.failedFuture(e);
     }
@@ -122,18 +154,13 @@ final class VoterListener {
         connection.write(FrameKind.FAILURE, String.valueOf(e.getCause()).getBytes(StandardCharsets.UTF_8));
         return;
       } catch (TimeoutException notYet) {
-        if (epoch.get() == began) {
+        if (addressee.epoch.get() == began) {
           connection.write(FrameKind.BUSY, new byte[0]);
         } else {
           reply = CompletableFuture.failedFuture(new IOException("the log has failed or was closed; send again"));
         }
       }
     }
-  }
-
-  /** Fails the requests that wait now. Their senders would wait for as long as this voter says that it is busy. */
-  void failWaiting() {
-    epoch.incrementAndGet();
   }
 
   private void end(VoterConnection connection) {

@@ -64,6 +64,12 @@ public final class VoterServer {
     transport = new VoterTransport(address, identity, guard, VoterAddresses::of);
   }
 
+  /** For another partition, at the port of partition 0. */
+  public VoterServer(JournalDisk disk, VoterServer first) {
+    this.disk = disk;
+    transport = new VoterTransport(first.transport, guard);
+  }
+
   /**
    * Blocks until others can connect.
    *

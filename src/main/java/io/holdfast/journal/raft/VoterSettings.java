@@ -31,6 +31,8 @@ public final class VoterSettings {
 
   /** How long the snapshot for a new voter may take to arrive. Ratis itself would allow three election timeouts. */
   private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
+  /** Ratis keeps the latest segments in the heap, and a host may have dozens of partitions. */
+  private static final SizeInBytes SEGMENT_OF_PARTITION = SizeInBytes.valueOf("2MB");
 
   private VoterSettings() {
   }
@@ -55,6 +57,10 @@ public final class VoterSettings {
   static RaftServer voter(String id, Path directory, VoterTransport transport, StateMachine.Registry logs)
       throws IOException {
     RaftProperties settings = voter(directory);
+    if (!transport.isOfFirstPartition()) {
+      RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SEGMENT_OF_PARTITION);
+      RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, SEGMENT_OF_PARTITION);
+    }
     return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setProperties(settings)
         .setParameters(transport.parameters()).setStateMachineRegistry(group -> {
           RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings,

@@ -89,6 +89,8 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final ScheduledExecutorService watchdog =
       Executors.newSingleThreadScheduledExecutor(JournalThreads.named("voter-watchdog"));
   private final Candidacy candidacy;
+  private final VoterListener.Addressee inbox = new VoterListener.Addressee(this::answer, this::closed);
+  private final VoterTransport first; // that of partition 0, which has the listener; null if this is it
   private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
   private volatile boolean closed;
@@ -99,11 +101,26 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
    */
   VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard,
       Function<String, InetSocketAddress> addresses) {
+    this(address, identity.sslContext(), guard, addresses, null);
+  }
+
+  /** For another partition of the same host. */
+  VoterTransport(VoterTransport first, VoteGuard guard) {
+    this(first.address, first.tls, guard, first.addresses, first);
+  }
+
+  private VoterTransport(InetSocketAddress address, SSLContext tls, VoteGuard guard,
+      Function<String, InetSocketAddress> addresses, VoterTransport first) {
+    this.first = first;
     this.address = address;
     this.guard = guard;
     this.addresses = addresses;
-    tls = identity.sslContext();
+    this.tls = tls;
     candidacy = new Candidacy(guard, this::division, this::connectAhead, watchdog);
+  }
+
+  boolean isOfFirstPartition() {
+    return first == null;
   }
 
   Candidacy candidacy() {
@@ -150,7 +167,12 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public void start() throws IOException {
-    listener = new VoterListener(address, tls, System::nanoTime, this::answer, this::closed);
+    if (isOfFirstPartition()) {
+      listener = new VoterListener(address, tls, System::nanoTime, inbox);
+    } else {
+      listener = first.listener;
+      listener.add(server.getId().toString(), inbox);
+    }
     watchdog.scheduleWithFixedDelay(() -> others.values().forEach(OtherVoter::endSilent), WATCH_EVERY_MS,
         WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
     watchdog.scheduleWithFixedDelay(() -> others.values().forEach(other -> other.heartbeats().tick()),
@@ -167,8 +189,10 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     closed = true;
     watchdog.shutdownNow();
     others.values().forEach(OtherVoter::close);
-    if (listener != null) {
+    if (listener != null && isOfFirstPartition()) {
       listener.close();
+    } else if (listener != null) {
+      listener.remove(inbox);
     }
   }
 
@@ -240,10 +264,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   /** The log has failed or was closed. Ratis then never answers some entries that were on their way to the disk. */
   void failWaiting() {
-    VoterListener started = listener;
-    if (started != null) {
-      started.failWaiting();
-    }
+    inbox.failWaiting();
   }
 
   private CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
@@ -11,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -47,6 +49,10 @@ final class RecordJson {
           .put("user", opened.user());
     } else if (record instanceof SessionEnded ended) {
       json.put("record", "session_ended").put("session", ended.session());
+    } else if (record instanceof JournalRecord.SessionFloor floor) {
+      json.put("record", "session_floor").put("session", floor.session()).put("floor", floor.floor());
+    } else if (record instanceof PartitionLayout layout) {
+      json.put("record", "partitions").put("version", layout.version()).put("count", layout.count());
     } else if (record instanceof Kept kept) {
       made(json.put("record", "kept"), kept.made());
       json.put("fact_number", kept.factNumber());

@@ -2,9 +2,12 @@ package io.holdfast.journal.write;
 
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.PartitionLayout;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -128,4 +131,26 @@ public interface ReplicatedLog extends Journal {
 
   /** Hands the log over to another voter, after everything that was appended is stored, unless the disk is full. */
   Future<Void> handOver(String voter);
+
+  // ---------------------------------------------------------------- partitions
+
+  /** This is the log of that partition. See {@link LogHead#divide}. */
+  void divide(int partition, PartitionLayout layout);
+
+  /** The size of its files a moment ago. */
+  long bytes();
+
+  /** Of the log of partition 0: the other partitions of which this host had files at its start. */
+  Set<Integer> storedPartitions();
+
+  /**
+   * Of the log of partition 0: opens the files of another partition, or makes them. That log is not started yet. It is
+   * closed with this one.
+   *
+   * @param voter the name of this host there, if it has no files
+   */
+  Future<ReplicatedLog> openPartition(int partition, String cluster, String voter);
+
+  /** Of the log of another partition: closes it, and deletes its files. */
+  Future<Void> delete();
 }

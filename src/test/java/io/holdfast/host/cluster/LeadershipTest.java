@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LeadershipTest {
   private final Vertx vertx = Vertx.vertx();
   private final Scheduler core = new ContextClock(((VertxInternal) vertx).createEventLoopContext());
-  private final Leadership leadership = new Leadership("here", core);
+  private final Leadership leadership = new Leadership("here", 0, core);
   private final Term first = new Term(1, List.of());
   private final Term second = new Term(2, List.of());
 

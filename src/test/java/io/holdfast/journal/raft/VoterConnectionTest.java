@@ -35,6 +35,7 @@ class VoterConnectionTest {
   private final AtomicInteger requests = new AtomicInteger();
   private volatile Supplier<CompletableFuture<Void>> disk = () -> CompletableFuture.completedFuture(null);
   private final BlockingQueue<FrameKind> closed = new LinkedBlockingQueue<>();
+  private VoterListener.Addressee voter;
   private VoterListener listener;
   private VoterClient client;
 
@@ -44,10 +45,11 @@ class VoterConnectionTest {
 
   @BeforeEach
   void listen() throws IOException {
-    listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0), OURS, nanos::get, request -> {
+    voter = new VoterListener.Addressee(request -> {
       requests.incrementAndGet();
       return disk.get().thenApply(written -> BytesValue.of(ByteString.copyFrom(request.body())));
     }, closed::add);
+    listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0), OURS, nanos::get, voter);
     client = new VoterClient(listener::address, OURS, nanos::get);
   }
 
@@ -125,7 +127,7 @@ class VoterConnectionTest {
   @Test
   void aRequestThatALogHasLostFailsAndTheNextOneMayWaitAgain() throws IOException {
     disk = CompletableFuture::new;
-    client.whenBusy(listener::failWaiting);
+    client.whenBusy(voter::failWaiting);
     assertThatThrownBy(() -> assertEchoes(1)).hasMessageContaining("the log has failed or was closed");
     aVoterWithASlowDiskSaysThatItLives();
   }
@@ -142,8 +144,8 @@ class VoterConnectionTest {
   void aRequestForAVoteSurvivesAConnectionThatEndedMeanwhile() throws IOException {
     assertEchoes(1);
     listener.close();
-    listener = new VoterListener(listener.address(), OURS, nanos::get,
-        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFromUtf8("yes"))), closed::add);
+    listener = new VoterListener(listener.address(), OURS, nanos::get, new VoterListener.Addressee(
+        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFromUtf8("yes"))), closed::add));
     assertThat(client.ask(FrameKind.VOTE, new byte[1])).isNotEmpty();
   }
 

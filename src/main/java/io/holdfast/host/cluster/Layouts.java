@@ -1,0 +1,89 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.ActorNames;
+import io.vertx.core.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The latest {@link PartitionLayout} that this node knows. The leader of partition 0 stores each version, and nodes
+ * pass it on. Changed on the core's thread; any thread may read.
+ */
+final class Layouts {
+  private static final String EXCHANGE = "layout.exchange";
+
+  private final NodeLink link;
+  private final Peers peers;
+  private volatile PartitionLayout current = PartitionLayout.UNDIVIDED;
+  private volatile Predicate<String> beingDecided = name -> false;
+  private volatile Predicate<String> hasClass = type -> false;
+  private BiConsumer<PartitionLayout, Runnable> change;
+
+  Layouts(NodeLink link, Peers peers) {
+    this.link = link;
+    this.peers = peers;
+    link.answer(EXCHANGE, (from, said) -> {
+      adopt(PartitionLayout.of(said.get(0)));
+      return Future.succeededFuture(current.toValue());
+    });
+  }
+
+  /**
+   * @param classes whether this node has the class of a type of actors
+   * @param adopter gets each new version, and runs the task that makes it the current one
+   */
+  void connect(Predicate<String> classes, BiConsumer<PartitionLayout, Runnable> adopter) {
+    hasClass = classes;
+    change = adopter;
+  }
+
+  PartitionLayout current() {
+    return current;
+  }
+
+  /** See {@link Directory#isSettled}. Actors that began in partition 0 would keep their whole type there. */
+  boolean isSettled(String name) {
+    if (beingDecided.test(name)) { // first: it ends after the next version is the current one
+      return false;
+    }
+    PartitionLayout now = current;
+    String type = now.isDivided() ? ActorNames.type(name) : null;
+    return type == null || now.actorTypes().containsKey(type) || !hasClass.test(type);
+  }
+
+  /** At the leader of partition 0: nothing is made under these names until this is called again. */
+  void decide(Predicate<String> names) {
+    beingDecided = names;
+  }
+
+  /** Takes a version that is durable, if it is later. */
+  void adopt(PartitionLayout next) {
+    if (next.version() > current.version() && peers.refusal(next.cluster()).isEmpty()
+        && (!current.isDivided() || next.cluster().equals(current.cluster()))) {
+      change.accept(next, () -> current = next);
+    }
+  }
+
+  /** Tells all nodes that can read it. */
+  void publish() {
+    peers.those(peer -> peer.protocol() >= PartitionLayout.PROTOCOL).forEach(this::exchange);
+  }
+
+  private Future<?> exchange(String node) {
+    return link.ask(node, EXCHANGE, current.toValue()).onSuccess(its -> adopt(PartitionLayout.of(its)));
+  }
+
+  void met(String node, Peer said) {
+    if (said.share().layout() > current.version()) {
+      exchange(node);
+    }
+  }
+
+  /** Whether no node has spoken of a later version. */
+  boolean isLatest() {
+    return peers.those(peer -> peer.share().layout() > current.version()).isEmpty();
+  }
+}

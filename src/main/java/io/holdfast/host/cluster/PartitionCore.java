@@ -1,0 +1,236 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.host.link.NodeCall;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.host.objects.Partition;
+import io.holdfast.host.objects.PartitionEvents;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.journal.write.VoterIds;
+import io.holdfast.model.Call;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One partition as this node sees it: who leads it, and where its calls go. Each node has one for each partition, with
+ * or without a copy.
+ */
+final class PartitionCore implements PartitionEvents {
+  private static final Logger logger = LoggerFactory.getLogger(PartitionCore.class);
+  private static final String SERVES = "owner.decides";
+  /** After so many looks, a leader that cannot store changes tries to hand over again. */
+  private static final int LOOKS_TO_RELIEVE = 2;
+
+  final int index;
+  final Leadership leadership;
+  final OwnCopy copy;
+  final ObjectPlaces places;
+  final Forwarder forwarder;
+  final ClusterNames names;
+  final Voters voters;
+  final Succession succession;
+  private final Node node;
+  private final ClusterDirectory.Parts local;
+  private Supplier<Optional<Term>> ownTerm;
+  private volatile Consumer<String> askAbout = session -> { };
+  private volatile boolean hasFullFollower;
+
+  /**
+   * What all partitions of a node have in common.
+   *
+   * @param first the log of partition 0; null if this node cannot vote
+   * @param routeAgain has this node route a call anew
+   */
+  record Node(ReplicatedLog first, NodeLink link, Peers peers, Layouts layouts, Scheduler clock,
+      ClusterDirectory.Parts local, Consumer<Call> routeAgain) {
+  }
+
+  PartitionCore(Leadership leadership, Node node) {
+    this.leadership = leadership;
+    this.node = node;
+    index = leadership.partition();
+    local = node.local;
+    copy = new OwnCopy(index, node.first, local, node.layouts, node.clock);
+    ownTerm = () -> Optional.ofNullable(copy.log()).flatMap(ReplicatedLog::ownTerm);
+    places = new ObjectPlaces(leadership.nodeId(), node.peers::mayBeThere);
+    forwarder = new Forwarder(leadership, node.link, places, node.clock, node.layouts, node.routeAgain,
+        this::whyNoLeader);
+    names = new ClusterNames(leadership, forwarder, node.link, places, local.objects(), node.layouts);
+    voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
+    succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock);
+    node.link.answer(leadership.topic(SERVES), (from, said) -> leads() ? Future.succeededFuture(Value.none())
+        : Future.failedFuture(NodeLink.ELSEWHERE));
+  }
+
+  /** For a cluster without a log, whose terms come from elsewhere. */
+  void electedBy(Supplier<Optional<Term>> terms) {
+    ownTerm = terms;
+  }
+
+  void asksAboutSessionsBy(Consumer<String> ask) {
+    askAbout = ask;
+  }
+
+  boolean leads() {
+    return leadership.serving() != null;
+  }
+
+  // ---------------------------------------------------------------- events of its copy
+
+  @Override
+  public void elected(long restoredMs) {
+    ownTerm.get().ifPresent(term -> node.clock.run(() -> succession.takeOver(term, restoredMs)));
+  }
+
+  @Override
+  public void deposed() {
+    node.clock.run(leadership::stepDownIfOver);
+  }
+
+  @Override
+  public void discarded() {
+    node.clock.run(succession::discarded);
+  }
+
+  @Override
+  public void layoutRead(PartitionLayout layout) {
+    node.clock.run(() -> node.layouts.adopt(layout));
+  }
+
+  @Override
+  public void askAbout(String session) {
+    askAbout.accept(session);
+  }
+
+  @Override
+  public boolean hasFullFollower() {
+    return hasFullFollower;
+  }
+
+  // ---------------------------------------------------------------- events of the cluster; on the core's thread
+
+  void look() {
+    if (!leads()) {
+      return;
+    }
+    voters.raiseProtocol();
+    lookAtFollowers();
+    if (index > 0) {
+      voters.dismissStray();
+    }
+    if (node.peers.looks() % LOOKS_TO_RELIEVE == 0) {
+      copy.problem().ifPresent(why -> voters.successor().ifPresent(next -> succession.handOver(next).onSuccess(done ->
+          logger.warn("this host has handed {} over to host {}, because {}", index == 0 ? "the objects of the cluster"
+              : "partition " + index, VoterIds.hostOf(next), why))));
+    }
+  }
+
+  void met(String other, Peer said, boolean isNew) {
+    succession.met(other, said, isNew);
+    if (said.share().isFull() && leads()) {
+      lookAtFollowers();
+    }
+  }
+
+  private void lookAtFollowers() {
+    hasFullFollower = !node.peers.those(said -> said.share().isFull()).isEmpty()
+        && voters.others().values().stream().anyMatch(said -> said.share().isFull());
+  }
+
+  /** Returns whether objects were lost with it. */
+  boolean left(String other) {
+    if (other.equals(leadership.leader())) {
+      leadership.follow(null);
+    }
+    return places.left(other);
+  }
+
+  Future<Void> handOver() {
+    return voters.successor().filter(next -> leads()).map(succession::handOver).orElse(Future.succeededFuture());
+  }
+
+  /** Completes when a host runs its calls. The one that has the votes still reads the log and meets the others. */
+  Future<Void> whenLed() {
+    return forwarder.ask(SERVES).mapEmpty();
+  }
+
+  /** What this node says of its copy; empty if it has none. On any thread. */
+  Optional<Share.Copy> described() {
+    Term term = leadership.serving();
+    return Optional.ofNullable(copy.log()).filter(log -> index > 0 || log.isVoter()).map(log -> new Share.Copy(index,
+        log.id(), log.isVoter(), copy.problem().isEmpty(), term == null ? 0 : term.number(), log.voters(),
+        local.partitions().find(index).map(Partition::size).orElse(0L), log.bytes()));
+  }
+
+  // ---------------------------------------------------------------- calls; on any thread
+
+  /** See {@link Directory#call}. */
+  void call(Call call) {
+    String name = call.target().name();
+    Optional<String> at = places.find(name);
+    if (at.isPresent()) {
+      forwarder.toNode(at.get(), call);
+    } else if (knowsMissing(name) || ObjectPlaces.saysNode(name)) {
+      call.fail(Missing.of(call.target(), places.missing(name)));
+    } else if (leads() && isHere(name)) {
+      forwarder.queueUp(call);
+    } else if (leads()) {
+      forwarder.postpone(call);
+    } else {
+      forwarder.toLeader(call);
+    }
+  }
+
+  /** Runs a call of another node, or returns it there. */
+  void receive(NodeCall call) {
+    if (local.router().isClosed() && !leads()) { // this host is stopping, and has handed over
+      call.notHere(null);
+    } else if (!local.router().callHere(call)) {
+      String name = call.target().name();
+      String at = places.find(name).orElse(null);
+      if (at != null && !at.equals(call.from())) {
+        call.notHere(at);
+      } else if (knowsMissing(name)) {
+        call.fail(Missing.of(call.target(), places.missing(name)));
+      } else if (leadership.isElected()) { // in a moment, or another host does
+        forwarder.postpone(call);
+      } else {
+        call.notHere(null);
+      }
+    }
+  }
+
+  /**
+   * Whether this node can say that there is no such object, after the router has found none. A term may have begun
+   * since then, and brought the object back from the log; or the name may have gone to another partition.
+   */
+  boolean knowsMissing(String name) {
+    Term term = leadership.serving();
+    return term != null && node.layouts.isSettled(name) && !isHere(name) && !term.isOver() && succession.knowsAllNames()
+        && node.layouts.current().partitionOf(name) == index;
+  }
+
+  private boolean isHere(String name) {
+    return local.objects().has(name) || local.actors().tableOf(name) != null;
+  }
+
+  private String whyNoLeader() {
+    if (leadership.role() instanceof Role.Stopped) {
+      return "this host has stopped; connect to another host, or try again later";
+    } else if (node.layouts.current().isDivided()) {
+      return "partition " + index + " has no leader that this host can reach; 'holdfast cluster status' says why";
+    }
+    return voters.missesLeader() ? "this host cannot reach most hosts that vote; check the network, or start more hosts"
+        : "no host owns the objects of the cluster now; 'holdfast cluster status' says why";
+  }
+}

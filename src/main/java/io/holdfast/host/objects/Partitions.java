@@ -1,0 +1,81 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.host.session.LoggedSessions;
+import io.holdfast.host.session.PartitionSessions;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.ObjectVerticle.ObjectServices;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The copies of partitions that this host has. It always has one of partition 0, which may be empty. Thread-safe. */
+@ApiStatus.Internal
+public final class Partitions {
+  /** What all partitions of a host have in common. */
+  public record Shared(KnownTypes types, LocalObjects objects, StandIns standIns, HostedActors actors) {
+  }
+
+  private final Shared host;
+  private final ObjectServices services;
+  private final SessionTable sessions;
+  private final Directory directory;
+  private final Clock clock;
+  private final Map<Integer, Partition> copies = new ConcurrentHashMap<>();
+
+  /** @param services with the journal of partition 0 */
+  public Partitions(Shared host, ObjectServices services, SessionTable sessions, Directory directory, Clock clock) {
+    this.host = host;
+    this.services = services;
+    this.sessions = sessions;
+    this.directory = directory;
+    this.clock = clock;
+    host.objects().keepIn(index -> find(index).map(Partition::services).orElse(null));
+  }
+
+  /** Makes the copy of partition 0, as soon as the directory can take its events. */
+  public void begin() {
+    add(0, PartitionLayout.UNDIVIDED, services.journal(), sessions);
+  }
+
+  public Partition first() {
+    return copies.get(0);
+  }
+
+  public Optional<Partition> find(int index) {
+    return Optional.ofNullable(copies.get(index));
+  }
+
+  /** The sessions of a partition other than the first; empty if this host has no copy. */
+  public Optional<PartitionSessions> sessionsOf(int index) {
+    return find(index).map(copy -> (PartitionSessions) copy.ledger());
+  }
+
+  /** Makes the empty copy into which this log is read. */
+  public Partition add(int index, Journal log) {
+    return add(index, directory.layout(), log,
+        new PartitionSessions(log, sessions, clock, directory.events(index)::askAbout));
+  }
+
+  private Partition add(int index, PartitionLayout layout, Journal log, LoggedSessions ledger) {
+    PartitionEvents events = directory.events(index);
+    Partition copy = new Partition(index, layout, host, services.with(log, ledger,
+        () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), ledger, events);
+    copies.put(index, copy);
+    return copy;
+  }
+
+  /** Its log was closed. */
+  public void remove(int index) {
+    Optional.ofNullable(copies.remove(index)).ifPresent(Partition::begin);
+  }
+
+  /** Loads the dormant objects of a class that was registered now. */
+  public void typeHasCome(ObjectType type) {
+    copies.values().forEach(copy -> copy.typeHasCome(type));
+  }
+}

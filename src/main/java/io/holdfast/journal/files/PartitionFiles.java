@@ -1,0 +1,66 @@
+package io.holdfast.journal.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The copies of other partitions within the journal of a host. Each is a journal of its own: {@code partitions/7}. */
+@ApiStatus.Internal
+public final class PartitionFiles {
+  private static final String DIRECTORY = "partitions";
+  private static final String DELETED = ".deleted";
+
+  private PartitionFiles() {
+  }
+
+  public static Path of(Path journal, int partition) {
+    return partition == 0 ? journal : journal.resolve(DIRECTORY).resolve(String.valueOf(partition));
+  }
+
+  /** Those of which there are files, in order. Partition 0 is not among them. */
+  public static Set<Integer> stored(Path journal) throws IOException {
+    return list(journal).stream().map(copy -> copy.getFileName().toString())
+        .filter(name -> name.matches("[1-9]\\d{0,3}")).map(Integer::valueOf)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static List<Path> list(Path journal) throws IOException {
+    if (!Files.isDirectory(journal.resolve(DIRECTORY))) {
+      return List.of();
+    }
+    try (Stream<Path> copies = Files.list(journal.resolve(DIRECTORY))) {
+      return copies.toList();
+    }
+  }
+
+  /** Forces the names of a new copy's directories to the disk. */
+  public static void sync(Path journal) throws IOException {
+    LogFiles.sync(journal.resolve(DIRECTORY));
+    LogFiles.sync(journal);
+  }
+
+  /** Renames the copy first: half of it would look like a damaged log. */
+  public static void delete(Path journal, int partition) throws IOException {
+    Path copy = of(journal, partition);
+    finishDeleting(journal);
+    Files.move(copy, copy.resolveSibling(partition + DELETED), StandardCopyOption.ATOMIC_MOVE);
+    LogFiles.sync(copy.getParent());
+    finishDeleting(journal);
+  }
+
+  /** Removes what an interrupted {@link #delete} has left. */
+  public static void finishDeleting(Path journal) throws IOException {
+    for (Path copy : list(journal)) {
+      if (copy.getFileName().toString().endsWith(DELETED)) {
+        LogFiles.deleteAll(copy);
+      }
+    }
+  }
+}
