@@ -21,6 +21,7 @@ import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
+import io.holdfast.types.Hold;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -391,6 +392,16 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @ApiStatus.Internal
   public void divide(int partition, PartitionLayout layout) {
     disk.head().divide(partition, layout);
+  }
+
+  @Override
+  @ApiStatus.Internal
+  public Hold hold() {
+    Ownership owner = server.owner();
+    if (owner == null) {
+      throw new Unavailable(NOT_OWNER);
+    }
+    return owner.journal().hold(owner.snapshots()::copy);
   }
 
   private void measure() {

@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.Entry;
@@ -14,8 +15,10 @@ import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.types.Hold;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +40,8 @@ final class SimulatedLog implements ReplicatedLog {
   final SimulatedThread applier;
   /** Then it reports that a hand-over has failed, though it has worked. */
   boolean missesNextLeader;
+  /** For backups. */
+  int openCopies;
   private final World world;
   private final SimulatedCluster cluster;
   private final Consensus consensus;
@@ -388,6 +393,42 @@ final class SimulatedLog implements ReplicatedLog {
   @Override
   public void divide(int partition, PartitionLayout layout) {
     head.divide(partition, layout);
+  }
+
+  /** The copy is one file, which has a byte for each entry that this host knows to be stored. */
+  @Override
+  public Hold hold() {
+    if (journal == null) {
+      throw new Unavailable(FOLLOWS);
+    }
+    return journal.hold(quiet -> quiet.compose(still -> applier.scheduler().ask(() ->
+        Future.succeededFuture(new Copy(Math.max(0, applied))))));
+  }
+
+  private final class Copy implements JournalCopy {
+    private final int entries;
+
+    Copy(int entries) {
+      this.entries = entries;
+      openCopies++;
+    }
+
+    @Override
+    public List<Part> parts() {
+      return List.of(new Part("log", entries));
+    }
+
+    @Override
+    public Future<byte[]> read(long from) {
+      byte[] bytes = new byte[entries - (int) from];
+      Arrays.fill(bytes, (byte) consensus.partition);
+      return Future.succeededFuture(bytes);
+    }
+
+    @Override
+    public void close() {
+      openCopies--;
+    }
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.host.HostOperations.Backup;
 import io.holdfast.host.HostOperations.BackupFile;
-import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.object.Clock;
 import io.vertx.core.Future;
@@ -29,7 +28,7 @@ public final class Backups {
 
   private static final Logger log = LoggerFactory.getLogger(Backups.class);
 
-  private final Journal journal;
+  private final Supplier<Future<JournalCopy>> copies;
   private final Supplier<String> ids;
   private final Clock clock;
   private final Map<String, Reading> readings = new HashMap<>(); // guarded by this
@@ -44,9 +43,12 @@ public final class Backups {
     }
   }
 
-  /** @param ids makes unguessable ids */
-  public Backups(Journal journal, Supplier<String> ids, Clock clock) {
-    this.journal = journal;
+  /**
+   * @param copies copies everything that is stored
+   * @param ids makes unguessable ids
+   */
+  public Backups(Supplier<Future<JournalCopy>> copies, Supplier<String> ids, Clock clock) {
+    this.copies = copies;
     this.ids = ids;
     this.clock = clock;
   }
@@ -59,7 +61,7 @@ public final class Backups {
       }
       beginning++;
     }
-    return journal.copy().map(this::begun).onComplete(done -> {
+    return copies.get().map(this::begun).onComplete(done -> {
       synchronized (this) {
         beginning--;
       }

@@ -16,6 +16,8 @@ import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.SessionTable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Call;
@@ -65,6 +67,7 @@ public final class ClusterDirectory implements Directory {
   private Division division;
   private Balancer balancer;
   private ClusterControl control;
+  private ClusterBackups backups;
 
   /**
    * What the core needs of its host.
@@ -119,6 +122,7 @@ public final class ClusterDirectory implements Directory {
     division = new Division(first, node, options.getPartitions());
     balancer = new Balancer(cores, division, node, options.getReplaceAfterMs());
     control = new ClusterControl(first, node, division, balancer);
+    backups = new ClusterBackups(cores, node);
     link.answer(NEEDED, (from, said) -> parts.needed().get().map(all -> Value.from(all.stream()
         .filter(name -> Names.isAnonymous(name) && placeOf(name).equals(Optional.of(from))).toList())));
     peers.tell(new Peers.Listener() {
@@ -256,6 +260,11 @@ public final class ClusterDirectory implements Directory {
   @Override
   public Future<Void> handOver() {
     return clock.ask(cores::handOver);
+  }
+
+  @Override
+  public Future<JournalCopy> copy(Journal first) {
+    return layout().isDivided() ? clock.ask(backups::copy) : first.copy();
   }
 
   // ---------------------------------------------------------------- calls

@@ -2,6 +2,8 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.NodeLink;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -83,6 +85,11 @@ public interface Directory {
   /** Runs the task when this node begins to lead partition 0, and when a node was lost with objects in memory. */
   default void whenOwning(Runnable task) {
     task.run();
+  }
+
+  /** At the leader of partition 0, whose journal this is: copies what all partitions have stored at one moment. */
+  default Future<JournalCopy> copy(Journal first) {
+    return first.copy();
   }
 
   /** Hands over each partition that this node leads, if it has another voter. */

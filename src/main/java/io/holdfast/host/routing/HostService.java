@@ -92,8 +92,8 @@ public final class HostService implements HostOperations {
       Directory directory,
       Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
     this(settings, types, objects, actors, directory, ids, standIns,
-        new Backups(settings.getJournal(), ids, clock), new Listing(objects, actors, directory, clock), stats, overview,
-        false, Call.NO_DEADLINE, null);
+        new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
+        new Listing(objects, actors, directory, clock), stats, overview, false, Call.NO_DEADLINE, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,

@@ -24,6 +24,11 @@ public final class PartitionFiles {
     return partition == 0 ? journal : journal.resolve(DIRECTORY).resolve(String.valueOf(partition));
   }
 
+  /** What the paths of its files begin with, relative to the journal. */
+  public static String prefix(int partition) {
+    return partition == 0 ? "" : DIRECTORY + "/" + partition + "/";
+  }
+
   /** Those of which there are files, in order. Partition 0 is not among them. */
   public static Set<Integer> stored(Path journal) throws IOException {
     return list(journal).stream().map(copy -> copy.getFileName().toString())

@@ -77,7 +77,12 @@ public final class Snapshots {
 
   /** Copies what is stored, everything included that was appended before. */
   public Future<JournalCopy> copy() {
-    return FileCopy.of(disk, queue.barrier(), () -> stored);
+    return copy(queue.barrier());
+  }
+
+  /** Copies what is stored when the future completes. */
+  public Future<JournalCopy> copy(Future<Void> ready) {
+    return FileCopy.of(disk, ready, () -> stored);
   }
 
   /** The log has stored a batch. Answers its records, and begins a snapshot if it is time for one. */

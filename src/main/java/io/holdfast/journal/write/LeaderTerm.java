@@ -1,6 +1,7 @@
 package io.holdfast.journal.write;
 
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
@@ -74,6 +75,14 @@ public final class LeaderTerm implements Journal, RecordQueue.Submission {
   /** Another voter may become the leader at any moment from now on, so each read asks the others. */
   public void endLease() {
     leased = false;
+  }
+
+  /** See {@link ReplicatedLog#hold}. @param copier copies the log when the future that it gets is complete */
+  public ReplicatedLog.Hold hold(Function<Future<Void>, Future<JournalCopy>> copier) {
+    return new ReplicatedLog.Hold(copier.apply(queue.hold()), () -> {
+      queue.release();
+      return confirmRead();
+    });
   }
 
   @Override

@@ -100,16 +100,22 @@ public final class RecordQueue {
 
     /** The entry is stored, and a callback that fails cannot change that. */
     public void kept() {
+      Promise<Void> awaited;
       synchronized (RecordQueue.this) {
         if (onItsWay != this) {
           return; // the log has failed, and the callers know it
         }
         onItsWay = null;
+        awaited = quiet;
+        quiet = null;
         writes++;
         writeNanos += System.nanoTime() - beganNs;
       }
       try {
         answer(records, null);
+        if (awaited != null) {
+          awaited.complete();
+        }
       } catch (RuntimeException | Error bug) {
         log.error("could not tell the callers that an entry is stored", bug);
       }
@@ -133,6 +139,8 @@ public final class RecordQueue {
   private final List<Thread> asking = new ArrayList<>(4);
   private volatile boolean noRoom; // written under the lock
   private boolean amidRecord; // the next entry must begin with another part of a record
+  private int holds; // no entry is begun while there is one
+  private Promise<Void> quiet; // null unless a hold waits for the entry that is on its way
   private long writes;
   private long writeNanos;
 
@@ -255,6 +263,29 @@ public final class RecordQueue {
     return append(NOTHING, Runnable::run, WhenFull.OVERTAKES);
   }
 
+  /**
+   * Begins no entry until {@link #release}. Records are accepted meanwhile, and wait.
+   *
+   * @return completes when no entry is on its way; fails if the log does
+   */
+  synchronized Future<Void> hold() {
+    holds++;
+    if (failed != null) {
+      return Future.failedFuture(new Unavailable(failed));
+    } else if (onItsWay != null && quiet == null) {
+      quiet = Promise.promise();
+    }
+    return quiet == null ? Future.succeededFuture() : quiet.future();
+  }
+
+  /** Ends one {@link #hold}. */
+  void release() {
+    synchronized (this) {
+      holds--;
+    }
+    drain();
+  }
+
   /** Continues when the disk has room again. Called regularly. */
   public void goOn() {
     if (noRoom && room.forEntries()) {
@@ -293,7 +324,7 @@ public final class RecordQueue {
     synchronized (this) {
       draining = false;
       barriers = full ? take(WhenFull.GIVES_UP) : List.of();
-      next = failed != null || waiting.isEmpty() ? null : full ? overtaking() : next();
+      next = failed != null || holds > 0 || waiting.isEmpty() ? null : full ? overtaking() : next();
       noRoom = full && !waiting.isEmpty();
       if (next != null) {
         onItsWay = next;
@@ -337,6 +368,7 @@ public final class RecordQueue {
   public boolean fail(String why) {
     List<Pending> perhaps = new ArrayList<>();
     List<Pending> never = new ArrayList<>();
+    Promise<Void> awaited;
     synchronized (this) {
       if (failed != null) {
         return false;
@@ -349,6 +381,11 @@ public final class RecordQueue {
       never.addAll(waiting);
       waiting.clear();
       waitingBytes = 0;
+      awaited = quiet;
+      quiet = null;
+    }
+    if (awaited != null) {
+      awaited.fail(new Unavailable(why));
     }
     answer(perhaps, new Unknown("the call may have run: " + why));
     answer(never, new Unavailable("the call did not run: " + why));

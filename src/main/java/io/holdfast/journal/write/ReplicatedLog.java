@@ -2,12 +2,14 @@ package io.holdfast.journal.write;
 
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.PartitionLayout;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -136,6 +138,18 @@ public interface ReplicatedLog extends Journal {
 
   /** This is the log of that partition. See {@link LogHead#divide}. */
   void divide(int partition, PartitionLayout layout);
+
+  /**
+   * A log that stands still.
+   *
+   * @param copy has all that the log has stored
+   * @param release lets the log go on, and must be called once. It fails if another leader may have stored something
+   */
+  record Hold(Future<JournalCopy> copy, Supplier<Future<Void>> release) {
+  }
+
+  /** Stores no further entries, so that several logs can be copied at one moment. Throws unless this host leads. */
+  Hold hold();
 
   /** The size of its files a moment ago. */
   long bytes();
