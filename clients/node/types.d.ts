@@ -1633,14 +1633,15 @@ export interface Host {
       number; holds: number; waits: number; calls: number })[]; next: string | null }>;
 
   /**
-   * Gives a host of the cluster a vote and a copy of all objects. Like the next two operations, this takes the
-   * beginning of the host's id, or its address in the cluster, and returns its id.
+   * Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that was removed
+   * have its share again, and does not wait for that. Like the next two operations, this takes the beginning of
+   * the host's id, or its address in the cluster, and returns its id.
    */
   clusterAdd(host: string): Promise<string>;
 
   /**
    * Hands the objects over to another host that votes: to this one, or without 'host' to the one whose copy is the
-   * most recent. Calls continue there.
+   * most recent. Calls continue there. With partitions, this moves the lead of partition 0 only.
    */
   clusterMove(host?: string | null): Promise<string>;
 
@@ -1650,16 +1651,24 @@ export interface Host {
    */
   clusterPartitions(count: Integer): Promise<number>;
 
-  /** Takes a host's vote away, so that it can be stopped for good. The host may be lost already. */
+  /**
+   * Takes a host's vote away, so that it can be stopped for good. The host may be lost already. With partitions,
+   * other hosts get its copies first. That may take minutes, and goes on if the call fails with Unknown, as it
+   * does at its deadline or after ten minutes.
+   */
   clusterRemove(host: string): Promise<string>;
 
   /**
    * Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether the cluster
-   * survives the loss of a host. The host answers by itself, also when it cannot reach the others.
+   * survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses of hosts
+   * that would stop some. The host answers by itself, also when it cannot reach the others.
    */
   clusterStatus(): Promise<{ hosts: ({ id: string; node: string; address: string; present: boolean; voter: boolean;
-      owner: boolean; behind: number | null; version: string })[]; available: boolean; spare: number; summary: string
-      }>;
+      owner: boolean; behind: number | null; version: string })[]; available: boolean; spare: number; summary: string;
+      partitioning?: { partitions: ({ partition: number; leader: string | null; copies: ({ host: string; works: boolean;
+      behind: number | null })[]; objects: number; bytes: number; spare: number })[]; losses: ({ hosts: string[]; stops:
+      number[] })[]; losses_total: number; removed_hosts: string[]; kept_actor_types: string[]; kept_tags: string[];
+      kept_tags_total: number } | null }>;
 
   /**
    * Ends the session of a client, given its id from 'clients' or 'who'. Releases everything it holds, also locks

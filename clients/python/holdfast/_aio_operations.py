@@ -107,13 +107,14 @@ class HostOperations(Proxy):
         return self._call("clients", prefix, after, limit)
 
     def cluster_add(self, host: str) -> Answer[str]:
-        """Gives a host of the cluster a vote and a copy of all objects. Like the next two operations, this takes the
-        beginning of the host's id, or its address in the cluster, and returns its id."""
+        """Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that was
+        removed have its share again, and does not wait for that. Like the next two operations, this takes the beginning
+        of the host's id, or its address in the cluster, and returns its id."""
         return self._call("cluster_add", host)
 
     def cluster_move(self, host: Optional[str] = None) -> Answer[str]:
         """Hands the objects over to another host that votes: to this one, or without 'host' to the one whose copy is
-        the most recent. Calls continue there."""
+        the most recent. Calls continue there. With partitions, this moves the lead of partition 0 only."""
         return self._call("cluster_move", host)
 
     def cluster_partitions(self, count: int) -> Answer[int]:
@@ -122,12 +123,15 @@ class HostOperations(Proxy):
         return self._call("cluster_partitions", count)
 
     def cluster_remove(self, host: str) -> Answer[str]:
-        """Takes a host's vote away, so that it can be stopped for good. The host may be lost already."""
+        """Takes a host's vote away, so that it can be stopped for good. The host may be lost already. With partitions,
+        other hosts get its copies first. That may take minutes, and goes on if the call fails with Unknown, as it does
+        at its deadline or after ten minutes."""
         return self._call("cluster_remove", host)
 
     def cluster_status(self) -> Answer[Dict[str, Any]]:
         """Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether the cluster
-        survives the loss of a host. The host answers by itself, also when it cannot reach the others."""
+        survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses of hosts that
+        would stop some. The host answers by itself, also when it cannot reach the others."""
         return self._call("cluster_status")
 
     def create(self, type: str, name: Optional[str] = None, options: Optional[Dict[Any,

@@ -113,7 +113,8 @@ final class ClusterSettings {
     if (former) {
       return "waiting until the other members of the cluster have answered…";
     } else if (status.hosts().stream().anyMatch(ClusterHost::voter)) {
-      return status.available() ? "waiting until this host has all objects…" : status.summary();
+      return !status.available() ? status.summary()
+          : "waiting until this host has " + (status.partitioning().isPresent() ? "its partitions…" : "all objects…");
     } else if (expected() > present) {
       int more = expected() - present;
       return "waiting for " + more + " more " + (more == 1 ? "host" : "hosts") + " (" + present + " of " + expected()

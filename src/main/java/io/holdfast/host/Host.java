@@ -444,14 +444,13 @@ public final class Host implements Shareable {
 
   /**
    * Why this host does not take all calls now: it is starting or stopping, its disk or memory is full, or its cluster
-   * has no owner. Empty if it does.
+   * has no owner. Empty if it does. Another partition than 0 that is stopped does not count: no host can serve it.
    */
   public Optional<String> notReady() {
     if (router.isClosed()) {
       return Optional.of("the host is stopping");
     }
-    Optional<String> ofCluster = overview.cluster().map(ClusterControl::status)
-        .filter(status -> !status.available()).map(HostOperations.ClusterStatus::summary);
+    Optional<String> ofCluster = overview.cluster().flatMap(ClusterControl::whyNoOwner);
     if (ofCluster.isPresent()) {
       return ofCluster;
     }

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
@@ -87,9 +88,10 @@ public interface HostOperations {
    * @param node the id of its present run, as in a listing of objects; empty while it is away
    * @param address where it is in the cluster; empty if that is not known
    * @param present whether it is in the cluster now
-   * @param voter whether it votes; each host that votes has a copy of the objects
-   * @param owner whether it owns the objects now
-   * @param behind how many entries of the log its copy lacks; empty if that is not known, or if it has none
+   * @param voter whether it votes; each host that votes has a copy of the objects, or of some partitions
+   * @param owner whether it owns the objects now; with partitions, those of partition 0
+   * @param behind how many entries of the log its copy lacks, or the most that one of its copies lacks; empty if that
+   *     is not known, or if it has none
    * @param version the version of Holdfast that it runs; empty if that is not known
    */
   record ClusterHost(String id, String node, String address, boolean present, boolean voter, boolean owner,
@@ -99,11 +101,42 @@ public interface HostOperations {
   /**
    * A cluster as one of its hosts sees it.
    *
-   * @param available whether a host owns the objects, so that calls run
-   * @param spare how many more hosts that vote can be lost before calls fail
+   * @param available whether a host owns the objects, so that calls run; with partitions, whether all of them run
+   * @param spare how many more hosts that vote can be lost, whichever they are, before calls fail
    * @param summary says the same in a sentence, and what to do
+   * @param partitioning empty if the cluster was not divided
    */
-  record ClusterStatus(List<ClusterHost> hosts, boolean available, int spare, String summary) {
+  record ClusterStatus(List<ClusterHost> hosts, boolean available, int spare, String summary,
+      @AbsentIfEmpty Optional<Partitioning> partitioning) {
+
+    /** Of a cluster that was not divided. */
+    public ClusterStatus(List<ClusterHost> hosts, boolean available, int spare, String summary) {
+      this(hosts, available, spare, summary, Optional.empty());
+    }
+  }
+
+  /**
+   * How a cluster is divided.
+   *
+   * @param losses the smallest sets of hosts whose loss would stop partitions that run now: single hosts, else pairs,
+   *     else sets of three. At most 1,000, those that stop most first
+   * @param lossesTotal how many such sets there are in all
+   * @param removedHosts the ids of the hosts that were removed. One that still votes is being emptied
+   * @param keptActorTypes the types of actors that were in use before the division, and so stay in partition 0
+   * @param keptTags the same of tags; at most 1,000
+   * @param keptTagsTotal how many such tags there are in all
+   */
+  record Partitioning(List<PartitionStatus> partitions, List<HostLoss> losses, int lossesTotal,
+      List<String> removedHosts, List<String> keptActorTypes, List<String> keptTags, int keptTagsTotal) {
+  }
+
+  /**
+   * What the loss of some hosts would do.
+   *
+   * @param hosts their ids
+   * @param stops the partitions that would lose their quorum
+   */
+  record HostLoss(List<String> hosts, List<Integer> stops) {
   }
 
   /**
@@ -126,6 +159,11 @@ public interface HostOperations {
    */
   record PartitionStatus(int partition, Optional<String> leader, List<PartitionCopy> copies, long objects, long bytes,
       int spare) {
+
+    /** Whether it has a leader and a quorum, so that its calls run. */
+    public boolean runs() {
+      return leader.isPresent() && spare >= 0;
+    }
   }
 
   /**
@@ -212,19 +250,23 @@ public interface HostOperations {
   Future<List<String>> reload();
 
   @Operation(value = "Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether "
-      + "the cluster survives the loss of a host. The host answers by itself, also when it cannot reach the others.",
+      + "the cluster survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses "
+      + "of hosts that would stop some. The host answers by itself, also when it cannot reach the others.",
       reads = true)
   Future<ClusterStatus> clusterStatus();
 
-  @Operation("Gives a host of the cluster a vote and a copy of all objects. Like the next two operations, this takes "
+  @Operation("Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that "
+      + "was removed have its share again, and does not wait for that. Like the next two operations, this takes "
       + "the beginning of the host's id, or its address in the cluster, and returns its id.")
   Future<String> clusterAdd(String host);
 
-  @Operation("Takes a host's vote away, so that it can be stopped for good. The host may be lost already.")
+  @Operation("Takes a host's vote away, so that it can be stopped for good. The host may be lost already. With "
+      + "partitions, other hosts get its copies first. That may take minutes, and goes on if the call fails with "
+      + "Unknown, as it does at its deadline or after ten minutes.")
   Future<String> clusterRemove(String host);
 
   @Operation("Hands the objects over to another host that votes: to this one, or without 'host' to the one whose copy "
-      + "is the most recent. Calls continue there.")
+      + "is the most recent. Calls continue there. With partitions, this moves the lead of partition 0 only.")
   Future<String> clusterMove(@Default("null") Optional<String> host);
 
   @Operation("Divides the cluster into so many partitions, once and for ever, and returns their number. New actors, "

@@ -129,7 +129,9 @@ class UsageTest {
     assertThat(refused("call", "jobs", "put", "item=1", "item=2")).contains("once");
     assertThat(refused("call", "--at", "127.0.0.1:0", "jobs", "get")).contains("--at").contains("1 to 65535");
     assertThat(refused("demo", "now")).contains("now");
-    assertThat(refused("cluster")).contains("status, add, remove or move");
+    assertThat(refused("cluster")).contains("status, add, remove, move or partitions");
+    assertThat(refused("cluster", "partitions", "1")).contains("2 to 1024");
+    assertThat(refused("cluster", "partitions", "1025")).contains("2 to 1024");
     assertThat(refused("cluster", "add")).contains("HOST");
   }
 

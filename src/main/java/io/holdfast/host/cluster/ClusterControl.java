@@ -17,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,7 +32,9 @@ public final class ClusterControl {
   /** In place of what the status says about votes. */
   private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
       + "host, and is lost with it.";
-  private static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+  static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+  private static final Comparator<ClusterHost> BY_ADDRESS = Comparator.comparing(ClusterHost::address)
+      .thenComparing(ClusterHost::id);
 
   private final Leadership leadership;
   private final Peers peers;
@@ -67,6 +71,14 @@ public final class ClusterControl {
     return voters.missesLeader() ? Optional.empty() : Optional.ofNullable(leadership.leader());
   }
 
+  /** The nodes that lead a partition. */
+  public List<String> leaders(ClusterStatus status) {
+    Set<String> ids = status.partitioning().stream().flatMap(divided -> divided.partitions().stream())
+        .flatMap(partition -> partition.leader().stream()).collect(Collectors.toSet());
+    return Stream.concat(owner().stream(), status.hosts().stream()
+        .filter(host -> host.present() && ids.contains(host.id())).map(ClusterHost::node)).distinct().toList();
+  }
+
   /** Where this node is in the cluster, as host:port. */
   public String address() {
     return peers.self().address();
@@ -76,34 +88,75 @@ public final class ClusterControl {
 
   /** How many nodes there are, and how many of them vote. */
   public Map<String, Object> size() {
-    long voting = hasLog() ? voters.all().size() : peers.those(Peer::hasLog).size();
+    long voting = isDivided() ? voters(hosts(partitions()))
+        : hasLog() ? voters.all().size() : peers.those(Peer::hasLog).size();
     return Map.of("members", peers.all().size() + 1, "voters", voting);
   }
 
   public ClusterStatus status() {
+    if (isDivided()) {
+      return survival(partitions()).status();
+    }
     List<ClusterHost> hosts = hosts();
-    Map<String, String> problems = new TreeMap<>();
-    Stream.concat(peers.all().values().stream(), Stream.of(peers.self())).filter(peer -> !peer.problem().isEmpty())
-        .forEach(peer -> problems.put(peer.voter(), peer.problem()));
+    Map<String, String> problems = problems();
     boolean available = owner().isPresent();
     List<ClusterHost> well = hosts.stream().filter(host -> !problems.containsKey(host.id())).toList();
     int spare = available ? Math.max(0, present(well) - majority(voters(hosts))) : 0;
     return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
   }
 
-  private boolean isDivided() {
+  private Map<String, String> problems() {
+    Map<String, String> problems = new TreeMap<>();
+    Stream.concat(peers.all().values().stream(), Stream.of(peers.self())).filter(peer -> !peer.problem().isEmpty())
+        .forEach(peer -> problems.put(peer.voter(), peer.problem()));
+    return problems;
+  }
+
+  private Survival survival(List<PartitionStatus> partitions) {
+    return new Survival(layouts.current(), hosts(partitions), partitions, problems());
+  }
+
+  /** Why this node can serve nobody; empty if it reaches the leader of partition 0, whatever the others do. */
+  public Optional<String> whyNoOwner() {
+    return owner().isPresent() ? Optional.empty() : Optional.of(status()).filter(status -> !status.available())
+        .map(ClusterStatus::summary);
+  }
+
+  public boolean isDivided() {
     return layouts.current().isDivided();
   }
 
   /** See {@link HostOperations#partitions}. */
   public List<PartitionStatus> partitions() {
     return !isDivided() ? List.of() : balancer.placement().groups().stream().map(group -> new PartitionStatus(
-        group.partition(), Optional.ofNullable(group.leader()), group.seats().stream().map(seat -> new PartitionCopy(
-            seat.host(), seat.works(), Optional.of(seat.behind()).filter(behind -> behind >= 0))).toList(),
+        group.partition(),
+        Optional.ofNullable(group.leader()).filter(leader -> group.partition() > 0 || owner().isPresent()),
+        group.seats().stream().map(seat -> new PartitionCopy(seat.host(), seat.works(),
+            Optional.of(seat.behind()).filter(behind -> behind >= 0))).toList(),
         group.objects(), group.bytes(), group.spare())).toList();
   }
 
-  /** All hosts, and the voters that are away. */
+  /** Of a cluster with partitions: all hosts, and those that are away and have a vote in one. */
+  private List<ClusterHost> hosts(List<PartitionStatus> partitions) {
+    Map<String, List<PartitionCopy>> copies = partitions.stream().flatMap(partition -> partition.copies().stream())
+        .collect(Collectors.groupingBy(PartitionCopy::host));
+    Map<String, ClusterHost> known = new HashMap<>();
+    hosts().forEach(host -> known.put(host.id(), host));
+    copies.keySet().forEach(id -> known.computeIfAbsent(id, missing -> away(id, Optional.empty())));
+    return known.values().stream().filter(host -> host.present() || copies.containsKey(host.id()))
+        .map(host -> new ClusterHost(host.id(), host.node(), host.address(), host.present(),
+            copies.containsKey(host.id()), host.owner(), copies.getOrDefault(host.id(), List.of()).stream()
+                .flatMap(copy -> copy.behind().stream()).max(Comparator.naturalOrder()), host.version()))
+        .sorted(BY_ADDRESS).toList();
+  }
+
+  private ClusterHost away(String voter, Optional<Long> behind) {
+    Optional<Peer> gone = peers.away(voter);
+    return new ClusterHost(voter, "", gone.map(Peer::address).orElse(""), false, true, false, behind,
+        gone.map(Peer::version).orElse(""));
+  }
+
+  /** All hosts, and the voters that are away, as far as partition 0 is concerned. */
   private List<ClusterHost> hosts() {
     Optional<String> owner = owner();
     List<Voter> all = voters.all();
@@ -121,16 +174,10 @@ public final class ClusterControl {
     });
     for (Voter voter : all) {
       if (hosts.stream().noneMatch(host -> host.id().equals(voter.id()))) {
-        Optional<Peer> gone = peers.away(voter.id());
-        hosts.add(new ClusterHost(voter.id(), "", gone.map(Peer::address).orElse(""), false, true, false,
-            behind(voter, last), gone.map(Peer::version).orElse("")));
+        hosts.add(away(voter.id(), behind(voter, last)));
       }
     }
-    partitions().stream().flatMap(partition -> partition.copies().stream()).map(PartitionCopy::host).distinct()
-        .filter(id -> hosts.stream().noneMatch(host -> host.id().equals(id))).toList().forEach(id -> hosts.add(
-            new ClusterHost(id, "", peers.away(id).map(Peer::address).orElse(""), false, false, false, Optional.empty(),
-                peers.away(id).map(Peer::version).orElse(""))));
-    hosts.sort(Comparator.comparing(ClusterHost::address).thenComparing(ClusterHost::id));
+    hosts.sort(BY_ADDRESS);
     return hosts;
   }
 
@@ -195,9 +242,11 @@ public final class ClusterControl {
 
   public Future<String> add(String name) {
     return clock.ask(() -> {
-      ClusterHost host = find(hosts(), name);
+      ClusterHost host = find(isDivided() ? hosts(partitions()) : hosts(), name);
       if (!host.present()) {
         throw new BadArguments(shown(host) + " is not in the cluster now; start it first");
+      } else if (isDivided() && lacksData(host)) {
+        throw new BadArguments(shown(host) + " has no data directory, so it cannot keep copies; start it with one");
       }
       return (isDivided() ? balancer.welcome(host.id()) : voters.change(() -> voters.giveVote(host.node())))
           .map(host.id());
@@ -206,14 +255,18 @@ public final class ClusterControl {
 
   public Future<String> remove(String name) {
     return clock.ask(() -> {
-      List<ClusterHost> hosts = hosts();
+      List<ClusterHost> hosts = isDivided() ? hosts(partitions()) : hosts();
       ClusterHost host = find(hosts, name);
-      if (isDivided()) {
+      if (isDivided() && !lacksData(host)) {
         return balancer.retire(host.id()).map(host.id());
       }
       requireRemovable(hosts, host);
       return voters.change(() -> voters.remove(host.id())).map(host.id());
     });
+  }
+
+  private boolean lacksData(ClusterHost host) {
+    return host.present() && !peers.all().getOrDefault(host.node(), peers.self()).canVote();
   }
 
   /** Package-private for its test. */
@@ -238,6 +291,9 @@ public final class ClusterControl {
   public Future<String> move(Optional<String> name) {
     return clock.ask(() -> {
       List<ClusterHost> hosts = hosts();
+      if (isDivided() && name.isPresent()) {
+        requireMayLeadFirst(find(hosts(partitions()), name.get()));
+      }
       ClusterHost next = name.isPresent() ? find(hosts, name.get()) : voters.successor()
           .map(voter -> find(hosts, voter)).orElseThrow(() -> new BadArguments("there is no other host that votes; "
               + "start one, or add it with 'holdfast cluster add'"));
@@ -255,6 +311,16 @@ public final class ClusterControl {
               : Future.failedFuture(new Unavailable((leadership.serving() != null ? "the objects stay where they are: "
                   : "another host has taken the objects: ") + voted.cause().getMessage()))));
     });
+  }
+
+  private void requireMayLeadFirst(ClusterHost next) {
+    if (!voters.ids().contains(next.id())) {
+      throw new BadArguments(shown(next) + " has no copy of partition 0, whose lead this moves; choose one of these: "
+          + String.join(", ", voters.ids()) + ". The cluster places the leaders of the other partitions itself");
+    } else if (layouts.current().retired().contains(next.id()) && !next.owner()) {
+      throw new BadArguments(shown(next) + " is being emptied; choose another host, or keep it with 'holdfast cluster "
+          + "add'");
+    }
   }
 
   private static String shown(ClusterHost host) {

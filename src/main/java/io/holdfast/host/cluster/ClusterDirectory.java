@@ -3,6 +3,7 @@ package io.holdfast.host.cluster;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeCall;
@@ -186,7 +187,8 @@ public final class ClusterDirectory implements Directory {
     if (!peers.haveMet()) {
       return "It waits for the other members of the cluster to say whether they run Holdfast.";
     } else if (log != null || peers.haveMetVoter()) {
-      return control.owner().isPresent() ? "It waits until it has all objects." : control.status().summary();
+      return Optional.of(control.status()).filter(status -> !status.available()).map(ClusterStatus::summary)
+          .orElse("It waits until it has " + (layout().isDivided() ? "its partitions." : "all objects."));
     }
     return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
         ? "Call Host.start on any node, before SharedObjects.connect there."

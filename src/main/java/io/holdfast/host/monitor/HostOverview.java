@@ -237,13 +237,19 @@ public final class HostOverview {
     }));
   }
 
-  /** Which objects the leader cannot run for want of the right class. None if it does not say. */
-  public Future<List<String>> problemsOfClasses(Optional<String> leader) {
-    if (leader.isEmpty() || leader.get().equals(directory.nodeId())) {
+  /** Which objects these nodes cannot run for want of the right class. None of a node that does not say. */
+  public Future<List<String>> problemsOfClasses(List<String> leaders) {
+    List<Future<List<String>>> each = (leaders.isEmpty() ? List.of(directory.nodeId()) : leaders).stream()
+        .map(this::problemsOfClasses).toList();
+    return Future.all(each).map(all -> each.stream().flatMap(said -> said.result().stream()).distinct().toList());
+  }
+
+  private Future<List<String>> problemsOfClasses(String leader) {
+    if (leader.equals(directory.nodeId())) {
       return Future.succeededFuture(actors.problems());
     }
     Question question = new Question(CLASSES);
-    directory.forward(leader.get(), question);
+    directory.forward(leader, question);
     return question.answer().map(said -> ((ListValue) said).items().stream().map(HostOverview::text).toList())
         .timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
   }

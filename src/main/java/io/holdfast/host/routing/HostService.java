@@ -468,12 +468,13 @@ public final class HostService implements HostOperations {
   public Future<ClusterStatus> clusterStatus() {
     ClusterControl cluster = cluster();
     Optional<String> owner = cluster.owner();
-    if (!alone && !cluster.hasLog() && owner.isPresent()) {
+    if (!alone && !cluster.hasLog() && !cluster.isDivided() && owner.isPresent()) {
       return ask(owner.get(), "cluster_status");
     }
     ClusterStatus status = cluster.status();
-    return overview.problemsOfClasses(owner).map(problems -> problems.isEmpty() ? status : new ClusterStatus(
-        status.hosts(), status.available(), status.spare(), status.summary() + " " + String.join(" ", problems)));
+    return overview.problemsOfClasses(cluster.leaders(status)).map(problems -> problems.isEmpty() ? status
+        : new ClusterStatus(status.hosts(), status.available(), status.spare(),
+            status.summary() + " " + String.join(" ", problems), status.partitioning()));
   }
 
   @Override
