@@ -21,7 +21,6 @@ import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.types.Hold;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -396,7 +395,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
 
   @Override
   @ApiStatus.Internal
-  public Hold hold() {
+  public Standstill hold() {
     Ownership owner = server.owner();
     if (owner == null) {
       throw new Unavailable(NOT_OWNER);

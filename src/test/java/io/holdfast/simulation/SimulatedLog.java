@@ -15,7 +15,6 @@ import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
-import io.holdfast.types.Hold;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -397,7 +396,7 @@ final class SimulatedLog implements ReplicatedLog {
 
   /** The copy is one file, which has a byte for each entry that this host knows to be stored. */
   @Override
-  public Hold hold() {
+  public Standstill hold() {
     if (journal == null) {
       throw new Unavailable(FOLLOWS);
     }

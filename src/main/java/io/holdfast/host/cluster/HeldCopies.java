@@ -102,11 +102,11 @@ final class HeldCopies {
   /** The part of one partition in one backup. */
   private final class Held {
     private final Key key;
-    private final ReplicatedLog.Hold hold;
+    private final ReplicatedLog.Standstill hold;
     private Clock.Timer limit; // null when the log is released
     private Clock.Timer idle;
 
-    Held(Key key, ReplicatedLog.Hold hold) {
+    Held(Key key, ReplicatedLog.Standstill hold) {
       this.key = key;
       this.hold = hold;
       limit = clock.after(LONGEST_HOLD_MS, this::release);

@@ -78,8 +78,8 @@ public final class LeaderTerm implements Journal, RecordQueue.Submission {
   }
 
   /** See {@link ReplicatedLog#hold}. @param copier copies the log when the future that it gets is complete */
-  public ReplicatedLog.Hold hold(Function<Future<Void>, Future<JournalCopy>> copier) {
-    return new ReplicatedLog.Hold(copier.apply(queue.hold()), () -> {
+  public ReplicatedLog.Standstill hold(Function<Future<Void>, Future<JournalCopy>> copier) {
+    return new ReplicatedLog.Standstill(copier.apply(queue.hold()), () -> {
       queue.release();
       return confirmRead();
     });

@@ -145,11 +145,11 @@ public interface ReplicatedLog extends Journal {
    * @param copy has all that the log has stored
    * @param release lets the log go on, and must be called once. It fails if another leader may have stored something
    */
-  record Hold(Future<JournalCopy> copy, Supplier<Future<Void>> release) {
+  record Standstill(Future<JournalCopy> copy, Supplier<Future<Void>> release) {
   }
 
   /** Stores no further entries, so that several logs can be copied at one moment. Throws unless this host leads. */
-  Hold hold();
+  Standstill hold();
 
   /** The size of its files a moment ago. */
   long bytes();
