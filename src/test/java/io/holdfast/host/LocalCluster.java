@@ -2,8 +2,8 @@ package io.holdfast.host;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.journal.ClusterJournal;
-import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -92,6 +92,11 @@ public final class LocalCluster implements AutoCloseable {
   Host latestVoterAgain() {
     return await(Host.start(vertx(), new HostOptions().setJournal(journal(directories.get(directories.size() - 1),
         () -> Long.MAX_VALUE))), "the same voter again");
+  }
+
+  /** The journal of a voter, by the order of their starts. */
+  Path directoryOf(int voter) {
+    return directories.get(voter);
   }
 
   /** Has the owner end all sessions of such clients, as when it has lost sight of their node for too long. */

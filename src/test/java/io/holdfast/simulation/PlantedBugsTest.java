@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
 
-  /** A class, a piece of its source, what replaces that, and what the simulation says. */
+  /** A class, a piece of its source, what replaces that, and what the simulation says. The last need partitions. */
   enum Bug {
     ANSWERS_BEFORE_A_QUORUM_HAS_IT("journal.write.LeaderTerm", "toVoters.accept(batch.entry());",
         "toVoters.accept(batch.entry()); batch.kept();", "the log"),
@@ -40,7 +40,11 @@ class PlantedBugsTest {
     SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
         "call.fail(new Unavailable(why));\n        return;", "ran, though"),
     LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, last);", "", "ran"),
-    FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though");
+    FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though"),
+    ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.cluster.SessionChecks", "Collections.max(all.<Long>list())", "floor",
+        "has come back"),
+    SENDS_MESSAGES_TO_OTHER_PARTITIONS_ONLY_ONCE("actor.MessageRelay", "failure() instanceof Unknown", "false", ""),
+    GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another");
 
     private final String name;
     private final String right;
@@ -88,7 +92,8 @@ class PlantedBugsTest {
   void aPlantedBugIsFound(Bug bug, @TempDir Path classes) throws Exception {
     bug.plant(classes);
     try (WithBug loader = new WithBug(classes)) {
-      Method run = loader.loadClass(RandomRun.class.getName()).getMethod("of", long.class);
+      Method run = loader.loadClass(RandomRun.class.getName()).getMethod(
+          bug.compareTo(Bug.ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
       for (long seed = 1; seed <= MOST_SEEDS; seed++) {
         try {
           run.invoke(null, seed);

@@ -211,6 +211,12 @@ final class SimulatedCluster {
     return each.getMax() - each.getMin() <= 1;
   }
 
+  /** The partition has no leader until its elections go on, as if it had lost its quorum. */
+  void stop(int partition) {
+    consensus(partition).holdElections(true);
+    consensus(partition).elect(null, true);
+  }
+
   /** Has that host run one of the host's own operations. */
   Future<Value> command(SimulatedHost at, String operation, Value... arguments) {
     return at.call(Caller.anonymous(), "", operation, arguments);

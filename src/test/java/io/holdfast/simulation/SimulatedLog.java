@@ -384,11 +384,6 @@ final class SimulatedLog implements ReplicatedLog {
 
   // ---------------------------------------------------------------- partitions
 
-  /** Null if this host has not opened it. */
-  SimulatedLog ofPartition(int partition) {
-    return partition == 0 ? this : partitions.get(partition);
-  }
-
   @Override
   public void divide(int partition, PartitionLayout layout) {
     head.divide(partition, layout);

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -134,8 +135,12 @@ final class Balancer {
   }
 
   private boolean lacksCopy(String node, int partition) {
-    Share its = peers.all().getOrDefault(node, peers.self()).share();
+    Share its = shareOf(node);
     return its.layout() > 0 && its.copyOf(partition).filter(Share.Copy::hasLog).isEmpty();
+  }
+
+  private Share shareOf(String node) {
+    return Objects.requireNonNullElseGet(peers.all().get(node), peers::self).share();
   }
 
   private Optional<String> nodeOf(String voter) {
@@ -200,13 +205,14 @@ final class Balancer {
   }
 
   private Future<Void> whenEmpty(String host, long untilMs) {
-    List<Integer> left = placement().groups().stream().filter(group -> group.isAt(host) || group.seats().isEmpty())
-        .map(Group::partition).toList();
-    if (left.isEmpty()) {
+    boolean mayVote = placement().groups().stream().anyMatch(group -> group.isAt(host) || group.seats().isEmpty());
+    boolean hasFiles = nodeOf(host).map(this::shareOf).filter(its -> !its.hasOpened() || !its.copies().isEmpty())
+        .isPresent();
+    if (!mayVote && !hasFiles) {
       return Future.succeededFuture();
     } else if (clock.nowMs() > untilMs || cores.first().leadership.role() instanceof Role.Stopped) {
-      return Future.failedFuture(new Unknown("host " + host + " is being emptied, and may still keep the partitions "
-          + left + "; do not stop it before 'holdfast cluster status' shows that it has none"));
+      return Future.failedFuture(new Unknown("host " + host + " is being emptied, and may still keep copies; do not "
+          + "stop it before 'holdfast cluster status' shows that it has none"));
     }
     return Future.<Void>future(passed -> clock.after(LOOK_WHILE_EMPTYING_MS, passed::complete))
         .compose(passed -> whenEmpty(host, untilMs));
