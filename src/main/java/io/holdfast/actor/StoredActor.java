@@ -135,6 +135,14 @@ public final class StoredActor {
     }
   }
 
+  /** The numbers of its messages that are not delivered. Throws as {@link #capture}. */
+  public List<Long> messages() {
+    synchronized (replay) {
+      capture();
+      return outbox.stream().map(MessageSent::number).toList();
+    }
+  }
+
   /** Gives the actor to its cell. @return its messages that are not delivered */
   List<MessageSent> moveTo(ActorCell cell) {
     synchronized (replay) {

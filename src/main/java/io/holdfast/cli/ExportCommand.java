@@ -73,6 +73,10 @@ final class ExportCommand extends JournalCommand.OfTypes {
   int work(Terminal terminal) throws IOException {
     try (StoppedJournal journal = open(terminal)) {
       export(terminal, journal);
+      if (journal.partitions().size() > 1 && journal.voters().size() > 1) {
+        terminal.say("note: this host's copies of the partitions are of one moment only if no calls ran when it "
+            + "stopped; a backup of the running cluster (--at HOST:PORT) always is");
+      }
     }
     return ExitCode.OK;
   }
@@ -100,8 +104,7 @@ final class ExportCommand extends JournalCommand.OfTypes {
   }
 
   private void download(Terminal terminal, HostOperations host, boolean remote) throws IOException {
-    Path copy = file.equals("-") ? Files.createTempDirectory("holdfast-export-")
-        : Files.createTempDirectory(terminal.resolve(file).getParent(), ".holdfast-export-"); // with mode 0700
+    Path copy = Files.createTempDirectory(scratch(terminal), ".holdfast-export-"); // with mode 0700
     try {
       new JournalDownload(host, copy).run(terminal);
       try (StoppedJournal journal = StoppedJournal.open(copy)) {
@@ -114,6 +117,11 @@ final class ExportCommand extends JournalCommand.OfTypes {
     } finally {
       PrivateFiles.deleteAll(copy);
     }
+  }
+
+  /** Where temporary files go. */
+  private Path scratch(Terminal terminal) {
+    return file.equals("-") ? Path.of(System.getProperty("java.io.tmpdir")) : terminal.resolve(file).getParent();
   }
 
   private void export(Terminal terminal, StoppedJournal journal) throws IOException {
@@ -154,6 +162,6 @@ final class ExportCommand extends JournalCommand.OfTypes {
   private EndLine write(Terminal terminal, StoppedJournal journal, List<ObjectType> types, OutputStream out)
       throws IOException {
     return new JournalExport(journal, types, new ExportWriter(out), !withoutSessions, new HashSet<>(without))
-        .run(JournalCommand.progress(terminal, journal.bytes()));
+        .run(JournalCommand.progress(terminal, journal.bytes()), scratch(terminal));
   }
 }

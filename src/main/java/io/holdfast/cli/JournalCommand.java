@@ -2,10 +2,13 @@ package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.actor.StoredActor;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportReader;
@@ -20,12 +23,20 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -112,6 +123,30 @@ final class JournalCommand implements CliCommand {
     }
   }
 
+  /** Those that a command works on. @param chosen the value of --partition; null for all */
+  private static List<Integer> partitions(StoppedJournal journal, Integer chosen) throws IOException {
+    List<Integer> stored = journal.partitions();
+    if (chosen != null && !stored.contains(chosen)) {
+      throw UsageException.of("--partition", chosen, "this data directory has only " + named(stored));
+    }
+    return chosen == null ? stored : List.of(chosen);
+  }
+
+  /** The partition whose entries an option counts. */
+  private static int onePartition(StoppedJournal journal, Integer chosen, String option) throws IOException {
+    List<Integer> partitions = partitions(journal, chosen);
+    if (partitions.size() > 1) {
+      throw new UsageException(option + ": this data directory has " + named(partitions) + ", each with a log of its "
+          + "own; choose one with --partition");
+    }
+    return partitions.get(0);
+  }
+
+  private static String named(List<Integer> partitions) {
+    return (partitions.size() == 1 ? "partition " : "the partitions ")
+        + String.join(", ", partitions.stream().map(String::valueOf).toList());
+  }
+
   static ReadingProgress progress(Terminal terminal, long total) {
     return new ReadingProgress(terminal, total, () -> System.nanoTime() / 1_000_000);
   }
@@ -149,6 +184,9 @@ final class JournalCommand implements CliCommand {
     @Option(names = "--object", paramLabel = "NAME", description = "Print records of this object only.")
     private String object;
 
+    @Option(names = "--partition", paramLabel = "N", description = "Only this partition of a divided cluster.")
+    private Integer partition;
+
     @Option(names = "--json", description = "Print JSON, one object per line.")
     private boolean json;
 
@@ -160,17 +198,33 @@ final class JournalCommand implements CliCommand {
         throw UsageException.of("--from", from, "use 0 or more");
       }
       try (StoppedJournal journal = open(terminal)) {
-        JournalInspection inspection = new JournalInspection(journal);
-        if (from == null && limit == null && object == null) {
-          ObjectNode files = inspection.files();
-          terminal.out().println(json ? files.toString() : filesText(files));
-        } else {
-          inspection.records(new JournalInspection.Filter(from == null ? -1 : from,
-              limit == null ? Long.MAX_VALUE : limit, object),
-              one -> terminal.out().println(json ? one.toString() : recordText(one)), terminal::say);
+        boolean isDivided = journal.partitions().size() > 1;
+        long left = limit == null ? Long.MAX_VALUE : limit;
+        for (int each : from == null ? partitions(journal, partition)
+            : List.of(onePartition(journal, partition, "--from"))) {
+          if (left > 0) {
+            left -= print(terminal, new JournalInspection(journal.partition(each)), isDivided ? each : null, left);
+          }
         }
       }
       return ExitCode.OK;
+    }
+
+    /** Returns how many records it has printed. @param number of the partition; null if there is only one */
+    private long print(Terminal terminal, JournalInspection inspection, Integer number, long most) throws IOException {
+      BiConsumer<ObjectNode, Function<ObjectNode, String>> show = (one, text) -> terminal.out().println(
+          json ? (number == null ? one : one.put("partition", number)).toString()
+              : (number == null ? "" : "partition " + number + ", ") + text.apply(one));
+      long[] printed = {0};
+      if (from == null && limit == null && object == null) {
+        show.accept(inspection.files(), Inspect::filesText);
+      } else {
+        inspection.records(new JournalInspection.Filter(from == null ? -1 : from, most, object), one -> {
+          printed[0]++;
+          show.accept(one, Inspect::recordText);
+        }, terminal::say);
+      }
+      return printed[0];
     }
 
     private static String filesText(ObjectNode files) {
@@ -215,16 +269,29 @@ final class JournalCommand implements CliCommand {
   static final class Verify extends OfTypes {
     @Override
     int work(Terminal terminal) throws IOException {
-      Map<String, FactCodec> types = new HashMap<>();
+      Map<String, FactCodec> types = new HashMap<>(Map.of(StoredActor.type().name(), StoredActor.type().facts()));
       for (ObjectType type : types(terminal)) {
         if (type.isReplicated()) {
           types.put(type.name(), type.facts());
         }
       }
       try (StoppedJournal journal = open(terminal)) {
-        JournalCheck.Summary found = new JournalCheck(journal, types, HostNotes::isStandIn,
-            problem -> terminal.out().println(HoldfastCommand.oneLine(problem)),
-            progress(terminal, journal.bytes())).run();
+        Consumer<String> problems = problem -> terminal.out().println(HoldfastCommand.oneLine(problem));
+        LongConsumer read = progress(terminal, journal.bytes());
+        List<Integer> partitions = journal.partitions();
+        JournalCheck.Summary found = new JournalCheck(journal, types, HostNotes::isStandIn, problems, read).run();
+        for (int each : partitions.subList(1, partitions.size())) {
+          try {
+            found = found.plus(new JournalCheck(journal.partition(each), types, HostNotes::isStandIn, problems, read)
+                .run());
+          } catch (BadJournal unusable) {
+            problems.accept("partition " + each + ": " + unusable.getMessage());
+            found = found.plus(new JournalCheck.Summary(0, 0, 0, 0, 0, 1, Set.of()));
+          }
+        }
+        if (partitions.size() > 1) {
+          terminal.say("checked this host's copies of " + named(partitions));
+        }
         found.unknownTypes().forEach(type -> terminal.say("note: type '" + type + "' was checked against the recorded "
             + "schema only; to check it "
             + "fully, give its class with --deploy and --classpath"));
@@ -244,15 +311,23 @@ final class JournalCommand implements CliCommand {
     @Option(names = "--to", paramLabel = "INDEX", required = true, description = "The last entry to keep.")
     private long to;
 
+    @Option(names = "--partition", paramLabel = "N", description = "Whose log to cut, in a divided cluster.")
+    private Integer partition;
+
     @Override
     int work(Terminal terminal) throws IOException {
       try (StoppedJournal journal = open(terminal)) {
-        JournalCut.Removal lost = new JournalCut(journal, to).run();
+        int chosen = onePartition(journal, partition, "--to");
+        JournalCut.Removal lost = new JournalCut(journal.partition(chosen), to).run();
         terminal.say("copied the log to " + lost.copy());
         terminal.say("removed everything after entry " + to + ": " + lost.entries() + " entries, "
             + lost.records() + " records, " + lost.allFacts() + " facts"
             + (lost.unreadable() ? ", and an unreadable part" : ""));
-        if (journal.voters().size() > 1) {
+        if (chosen > 0) {
+          terminal.say("this copy can no longer take part in its cluster. If other hosts have partition " + chosen
+              + ", delete " + PartitionFiles.of(directory(terminal), chosen) + " and start this host; otherwise export "
+              + "this data directory and import it into a new one");
+        } else if (journal.voters().size() > 1 || journal.partitions().size() > 1) {
           terminal.say("this host can no longer take part in its cluster with this log. If other hosts are left, start "
               + "it there with an empty data directory; otherwise export the log and import it into a new one");
         }
@@ -269,8 +344,16 @@ final class JournalCommand implements CliCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The exported file, or - for standard input.")
     private String file;
 
+    @Option(names = "--partitions", paramLabel = "N", defaultValue = "1", description = "Divide the objects among N "
+        + "partitions (default 1). Start the host with --cluster then, and let the others join it.")
+    private int partitions;
+
     @Override
     int work(Terminal terminal) throws IOException {
+      if (partitions < 1 || partitions > JournalImport.MOST_PARTITIONS) {
+        throw UsageException.of("--partitions", partitions, "use 1 to " + JournalImport.MOST_PARTITIONS
+            + ", because one host has all of them at first");
+      }
       List<ObjectType> types = types(terminal);
       Path path = terminal.resolve(file);
       if (!file.equals("-") && !Files.isReadable(path)) {
@@ -278,12 +361,38 @@ final class JournalCommand implements CliCommand {
       }
       PrivateFiles.directory(data(terminal), "--data");
       try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path)) {
-        EndLine end = new JournalImport(types, new ExportReader(in)).run(directory(terminal));
-        terminal.say("imported " + counted(end) + " into " + directory(terminal));
+        EndLine end = partitions == 1 ? new JournalImport(types, new ExportReader(in)).run(directory(terminal))
+            : divide(terminal, types, in, !file.equals("-") && Files.isRegularFile(path) ? path : null);
+        terminal.say("imported " + counted(end) + " into " + directory(terminal) + (partitions == 1 ? ""
+            : ", in " + partitions + " partitions; start this host with --cluster, then the others"));
       } catch (BadExport bad) {
         throw new UsageException((file.equals("-") ? "standard input" : file) + ", " + bad.getMessage());
       }
       return ExitCode.OK;
+    }
+
+    /** Reads the export twice. @param path where it is; null for a pipe, which is copied first */
+    private EndLine divide(Terminal terminal, List<ObjectType> types, InputStream in, Path path) throws IOException {
+      try (FileChannel export = path != null ? FileChannel.open(path) : FileChannel.open(
+          Files.createTempFile(data(terminal), ".holdfast-import-", ""), StandardOpenOption.READ,
+          StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) { // with mode 0600
+        if (path == null) {
+          in.transferTo(Channels.newOutputStream(export));
+        }
+        PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions);
+        EndLine end = new JournalImport(types, fromStart(export)).run(directory(terminal), layout);
+        layout.actorTypes().forEach((type, spreads) -> {
+          if (!spreads) {
+            terminal.say("note: the actors of the type " + type + " stay in partition 0, because the name of another "
+                + "object begins with " + type + "/");
+          }
+        });
+        return end;
+      }
+    }
+
+    private static ExportReader fromStart(FileChannel export) throws IOException {
+      return new ExportReader(Channels.newInputStream(export.position(0)));
     }
   }
 

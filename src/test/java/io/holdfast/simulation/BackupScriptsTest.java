@@ -51,7 +51,7 @@ class BackupScriptsTest {
     private void call(String name) {
       if (!isStopped) {
         cluster.withoutVote().call(Caller.anonymous(), name, "add", Value.of("busy-" + calls++))
-            .onComplete(done -> world.after(done.succeeded() ? 0 : 100, () -> call(name)));
+            .onComplete(done -> world.after(done.succeeded() ? world.random.nextInt(10) : 100, () -> call(name)));
       }
     }
 

@@ -1,13 +1,15 @@
 package io.holdfast.host.backup;
 
 import io.holdfast.error.HoldfastException.Broken;
+import io.holdfast.host.backup.ExportRuns.Sink;
 import io.holdfast.host.objects.ReplayedState;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
-import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.tools.ExportLine;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
@@ -25,19 +27,27 @@ import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Writes the present state of a journal as lines of text. It restores all objects first, as a starting host does, and
- * needs as much memory; the lines are written one by one.
+ * Writes the present state of a journal as lines of text, which do not tell how many partitions it had. It restores all
+ * objects of one partition at a time, as a starting host does, and needs as much memory.
  */
 @ApiStatus.Internal
 public final class JournalExport {
@@ -46,11 +56,19 @@ public final class JournalExport {
   private final ExportWriter out;
   private final boolean withSessions;
   private final Set<String> without;
+
+  // of all partitions that were read
+  private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
+  private final Map<String, SessionOpened> sessions = new TreeMap<>();
+  private final Set<CallNumber> drops = new TreeSet<>(
+      Comparator.comparing(CallNumber::session).thenComparingLong(CallNumber::callId));
+  private final Map<Long, String> senders = new HashMap<>(); // of the messages in outboxes, by their numbers
+  private final Map<String, Long> floors = new HashMap<>(); // of sessions; none without partitions
+  private long numbers;
+
   private long objects;
   private long facts;
-  private long sessions;
   private long answers;
-  private long drops;
 
   /**
    * @param types the known types; objects of other types are exported as they were written
@@ -66,82 +84,183 @@ public final class JournalExport {
     this.without = without;
   }
 
+  /** As {@link #run(LongConsumer, Path)}, with the system's directory for temporary files. */
+  public EndLine run(LongConsumer read) throws IOException {
+    return run(read, Path.of(System.getProperty("java.io.tmpdir")));
+  }
+
   /**
    * Writes the export.
    *
    * @param read receives the number of bytes read from the journal so far
-   * @throws BadJournal if the journal cannot be read, or if an object cannot be restored from its changes
+   * @param scratch where the objects of several partitions wait until all are read
+   * @throws BadJournal if the journal cannot be read or lacks partitions, or if an object cannot be restored from its
+   *     changes
    */
-  public EndLine run(LongConsumer read) throws IOException {
-    ReplayedState state = ReplayedState.withoutHost(types);
-    long numbers = journal.replay(state.types().codecs(), state::replay, read);
-    out.write(new HeaderLine(ExportLine.VERSION, journal.node(), numbers, withSessions));
-    for (Map.Entry<String, Map<String, Map<String, String>>> type : journal.schema().entrySet()) {
-      out.write(new TypeLine(type.getKey(), type.getValue()));
-    }
-    if (withSessions) {
-      for (StoredRecord record : state.sessions().records()) {
-        write(record);
-      }
-    }
+  public EndLine run(LongConsumer read, Path scratch) throws IOException {
     try {
-      state.give(name -> !without.contains(name), this::write);
+      ReplayedState first = restore(journal, read);
+      int count = first.layout().count();
+      requirePartitions(count);
+      if (count == 1) {
+        writeHead();
+        give(first, this::write);
+      } else {
+        try (ExportRuns runs = new ExportRuns(scratch)) {
+          for (int partition = 0; partition < count; partition++) {
+            ReplayedState state = partition == 0 ? first : restore(journal.partition(partition), read);
+            sessions.keySet().forEach(id -> floors.merge(id, state.sessions().floor(id), Math::max));
+            runs.add(sink -> give(state, sink));
+          }
+          writeHead();
+          runs.merge(this::write);
+        }
+      }
     } catch (Broken e) {
       throw new BadJournal(e.getMessage() + "; export with the classes that wrote it, or leave the object out "
           + "(--without NAME)", e);
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
     }
-    EndLine end = new EndLine(objects, facts, sessions, answers, drops);
+    EndLine end = new EndLine(objects, facts, sessions.size(), answers, drops.size());
     out.write(end);
     out.flush();
     return end;
   }
 
-  private void write(StoredRecord record) throws IOException {
-    if (record instanceof SessionOpened opened) {
-      sessions++;
-      out.write(new SessionLine(opened));
-    } else if (record instanceof KeptDrop drop) {
-      drops++;
-      out.write(new DropLine(drop.caller()));
+  /** @param count what partition 0 says; 1 also if this host has no log of it */
+  private void requirePartitions(int count) throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (int partition = 0; count > 1 && partition < count; partition++) {
+      if (!journal.votesIn(partition)) {
+        missing.add(String.valueOf(partition));
+      }
+    }
+    if (count == 1 && journal.partitions().size() > 1) {
+      missing.add("0");
+    }
+    if (!missing.isEmpty()) {
+      throw new BadJournal("this journal has only some partitions of its cluster: it lacks "
+          + String.join(", ", missing) + ". Export from the running cluster, with --at HOST:PORT of any of its hosts");
     }
   }
 
-  private void write(Captured object) {
-    objects++;
+  // ---------------------------------------------------------------- one partition
+
+  private ReplayedState restore(StoppedJournal partition, LongConsumer read) throws IOException {
+    ReplayedState state = ReplayedState.withoutHost(types);
+    numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
+    partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
+    senders.putAll(state.senders(name -> !without.contains(name)));
+    if (withSessions) {
+      Stream.of(state.sessions().records(), state.sessions().recordsOfPartition()).flatMap(List::stream)
+          .forEach(record -> {
+            if (record instanceof SessionOpened opened) {
+              sessions.put(opened.session(), opened);
+            } else if (record instanceof KeptDrop drop && sessions.containsKey(drop.caller().session())) {
+              drops.add(drop.caller());
+            }
+          });
+    }
+    return state;
+  }
+
+  /** Hosts may have had different versions of a class. A fact only grows, unless its state has a later version. */
+  private static Map<String, Map<String, String>> latestOf(Map<String, Map<String, String>> one,
+      Map<String, Map<String, String>> other) {
+    Comparator<Map<String, String>> byAge = Comparator.<Map<String, String>>comparingLong(fact ->
+        Long.parseLong(fact.getOrDefault(FactCodec.STATE_VERSION, "0")))
+        .thenComparingInt(fact -> fact.toString().length());
+    Map<String, Map<String, String>> both = new LinkedHashMap<>(one);
+    other.forEach((fact, components) -> both.merge(fact, components, BinaryOperator.maxBy(byAge)));
+    return both;
+  }
+
+  /** Gives the lines of its objects, and forgets those. */
+  private void give(ReplayedState state, Sink sink) throws IOException {
     try {
-      out.write(new ObjectLine(object.made(), object.factNumber()));
-      List<Integer> places = new ArrayList<>();
-      for (int place = 0; place < object.sessions().size(); place++) {
-        places.add(place);
-      }
-      places.sort(Comparator.comparing(place -> object.sessions().get(place).session()));
-      for (int place : places) {
-        out.write(new ProgressLine(object.sessions().get(place), object.latest().get(place)));
-      }
-      for (int place : places) { // without the answers to them, messages of actors would be delivered again
-        if (withSessions || object.sessions().get(place).session().equals(Caller.OF_MESSAGES)) {
-          answers(object.sessions().get(place), object.answers());
+      state.give(name -> !without.contains(name), object -> {
+        try {
+          give(object, sink);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void give(Captured object, Sink sink) throws IOException {
+    sink.write(new ObjectLine(object.made(), object.factNumber()));
+    List<ProgressLine> clients = IntStream.range(0, object.sessions().size())
+        .mapToObj(place -> new ProgressLine(object.sessions().get(place), object.latest().get(place)))
+        .filter(line -> !Caller.isOfMessages(line.progress().session()))
+        .sorted(Comparator.comparing(line -> line.progress().session())).toList();
+    for (ProgressLine client : clients) {
+      sink.write(client);
+    }
+    for (ProgressLine client : withSessions ? clients : List.<ProgressLine>of()) {
+      for (Answer answer : object.answers()) {
+        if (answer.session().equals(client.progress().session()) && mayAskFor(client.progress(), answer.callId())) {
+          sink.write(new AnswerLine(answer, null));
         }
       }
-      for (Object fact : object.facts()) {
-        facts++;
-        out.write(new FactLine(object.codec() == null ? (byte[]) fact : object.codec().encode(fact)));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    }
+    for (Answer answer : object.answers().stream().filter(answer -> Caller.isOfMessages(answer.session()))
+        .sorted(Comparator.comparingLong(Answer::callId)).toList()) {
+      sink.write(new AnswerLine(new Answer(Caller.OF_MESSAGES, answer.callId(), answer.result(), answer.failure()),
+          null));
+    }
+    for (Object fact : object.facts()) {
+      sink.write(new FactLine(object.codec() == null ? (byte[]) fact : object.codec().encode(fact)));
     }
   }
 
-  /** Those that the session may still ask for. */
-  private void answers(Progress session, List<Answer> all) throws IOException {
-    for (Answer answer : all) {
-      boolean open = session.open() != null && Arrays.binarySearch(session.open(), answer.callId()) >= 0;
-      if (answer.session().equals(session.session()) && (answer.callId() >= session.floor() || open)) {
-        answers++;
-        out.write(new AnswerLine(answer));
-      }
+  private static boolean mayAskFor(Progress session, long call) {
+    return call >= session.floor() || session.open() != null && Arrays.binarySearch(session.open(), call) >= 0;
+  }
+
+  // ---------------------------------------------------------------- when all are read
+
+  private void writeHead() throws IOException {
+    out.write(new HeaderLine(ExportLine.VERSION, journal.node(), numbers, withSessions));
+    for (Map.Entry<String, Map<String, Map<String, String>>> type : schema.entrySet()) {
+      out.write(new TypeLine(type.getKey(), type.getValue()));
+    }
+    for (SessionOpened session : sessions.values()) {
+      out.write(new SessionLine(session));
+    }
+    for (CallNumber drop : drops) {
+      out.write(new DropLine(drop));
+    }
+  }
+
+  /** Writes a line of an object, with what other partitions know about it. */
+  private void write(ExportLine line) throws IOException {
+    if (line instanceof ProgressLine client) {
+      out.write(new ProgressLine(withHighestFloor(client.progress()), client.latest()));
+    } else if (line instanceof AnswerLine answered) {
+      write(answered.answer());
+    } else {
+      objects += line instanceof ObjectLine ? 1 : 0;
+      facts += line instanceof FactLine ? 1 : 0;
+      out.write(line);
+    }
+  }
+
+  private Progress withHighestFloor(Progress progress) {
+    long floor = floors.getOrDefault(progress.session(), 0L);
+    long[] open = progress.open() == null ? new long[0]
+        : Arrays.stream(progress.open()).filter(call -> call >= floor).toArray();
+    return new Progress(progress.session(), Math.max(floor, progress.floor()), open.length == 0 ? null : open);
+  }
+
+  /** A message that is still in an outbox comes again, and would run again without its answer. */
+  private void write(Answer answer) throws IOException {
+    boolean isOfMessage = Caller.isOfMessages(answer.session());
+    String sender = isOfMessage ? senders.get(answer.callId()) : null;
+    if (isOfMessage ? sender != null : answer.callId() >= floors.getOrDefault(answer.session(), 0L)) {
+      answers++;
+      out.write(new AnswerLine(answer, sender));
     }
   }
 }

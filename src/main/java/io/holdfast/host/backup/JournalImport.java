@@ -9,6 +9,7 @@ import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.tools.BadExport;
@@ -37,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class JournalImport {
+  /** The first host has a copy of each, and each copy has a dozen threads. */
+  public static final int MOST_PARTITIONS = 128;
+  private static final int COPIES = 3;
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;
 
@@ -59,6 +64,7 @@ public final class JournalImport {
   private final Set<String> sessions = new HashSet<>();
   private final Set<Long> incarnations = new HashSet<>();
   private HeaderLine header;
+  private PartitionLayout layout;
   private JournalBuilder out;
 
   // the object whose lines are being read
@@ -66,6 +72,7 @@ public final class JournalImport {
   private final List<Progress> progress = new ArrayList<>();
   private final List<Long> latest = new ArrayList<>();
   private final List<Answer> kept = new ArrayList<>();
+  private final Map<String, Long> latestMessages = new TreeMap<>(); // by their sessions
   private boolean begun; // it is in the journal: facts follow
   private ObjectRuntime applied; // null when its type is not known
 
@@ -91,8 +98,14 @@ public final class JournalImport {
    * @throws BadJournal if the journal cannot be made there
    */
   public EndLine run(Path directory) throws IOException {
-    header = header();
-    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers())) {
+    return run(directory, PartitionLayout.UNDIVIDED);
+  }
+
+  /** As above, for a cluster with partitions. @param partitions from {@link #layoutOf} the same export */
+  public EndLine run(Path directory, PartitionLayout partitions) throws IOException {
+    layout = partitions;
+    header = header(in);
+    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers(), layout)) {
       out = builder;
       ExportLine line = types();
       line = sessions(line);
@@ -113,7 +126,31 @@ public final class JournalImport {
     }
   }
 
-  private HeaderLine header() throws IOException {
+  /**
+   * Reads a whole export to decide where its objects go. The actors of a type spread, unless another object has a name
+   * like theirs, which may be on any line.
+   *
+   * @param count from 2 to {@link #MOST_PARTITIONS}
+   * @throws BadExport if a line is malformed
+   */
+  public static PartitionLayout layoutOf(ExportReader in, int count) throws IOException {
+    HeaderLine header = header(in);
+    Map<String, Boolean> spreads = new HashMap<>();
+    String ofOthers = null; // the names of a type follow one another
+    for (ExportLine line = in.next(); !(line instanceof EndLine); line = in.next()) {
+      String type = line instanceof ObjectLine object ? ActorNames.type(object.made().object()) : null;
+      if (type != null && isActor(((ObjectLine) line).made())) {
+        spreads.putIfAbsent(type, !type.equals(ofOthers));
+      } else if (type != null) {
+        ofOthers = type;
+        spreads.replace(type, false);
+      }
+    }
+    return new PartitionLayout(1, header.node(), count, COPIES, header.numbers(), spreads, Set.of(), List.of(),
+        List.of());
+  }
+
+  private static HeaderLine header(ExportReader in) throws IOException {
     if (!(in.next() instanceof HeaderLine first)) {
       throw in.bad("an export begins with the line {\"holdfast\":\"export\",…}");
     } else if (first.node().isEmpty() || first.node().length() > LONGEST_SESSION) {
@@ -193,6 +230,8 @@ public final class JournalImport {
           + "own line, its progress, its answers and its facts");
     } else if (line instanceof ProgressLine progressed) {
       take(progressed);
+    } else if (line instanceof AnswerLine answered && answered.sender() != null) {
+      takeOfMessage(answered.answer(), answered.sender());
     } else if (line instanceof AnswerLine answered) {
       take(answered.answer());
     } else {
@@ -230,6 +269,7 @@ public final class JournalImport {
     if (!kept.isEmpty()) {
       throw in.bad("the progress of an object must come before its answers");
     } else if (one.session().isEmpty() || one.session().length() > LONGEST_SESSION
+        || Caller.isOfMessages(one.session())
         || progress.stream().anyMatch(before -> before.session().equals(one.session()))) {
       throw in.bad("'progress' must be the id of a session, at most " + LONGEST_SESSION
           + " characters long and unique for the object");
@@ -243,14 +283,25 @@ public final class JournalImport {
   }
 
   private void take(Answer answer) {
-    if (!answer.session().equals(Caller.OF_MESSAGES)) {
-      requireSessions();
-    }
+    requireSessions();
     if (progress.stream().noneMatch(one -> one.session().equals(answer.session()))) {
       throw in.bad("the session of this answer has no line {\"progress\":…} for this object");
     }
     answers++;
     kept.add(answer);
+  }
+
+  /** Keeps the answer in the session in which the message will come again. */
+  private void takeOfMessage(Answer answer, String sender) {
+    if (!answer.session().equals(Caller.OF_MESSAGES)) {
+      throw in.bad("only an answer in the session '" + Caller.OF_MESSAGES + "' has a 'sender'");
+    }
+    int from = layout.partitionOf(sender);
+    String session = from == layout.partitionOf(object.made().object()) ? Caller.OF_MESSAGES
+        : Caller.ofMessagesFrom(from);
+    answers++;
+    kept.add(new Answer(session, answer.callId(), answer.result(), answer.failure()));
+    latestMessages.merge(session, answer.callId(), Math::max);
   }
 
   private void take(FactLine fact) throws IOException {
@@ -288,6 +339,10 @@ public final class JournalImport {
       return;
     }
     begun = true;
+    latestMessages.forEach((session, number) -> {
+      progress.add(new Progress(session, 0, null));
+      latest.add(number);
+    });
     Kept whole = new Kept(object.made(), object.factNumber(), List.copyOf(progress), List.copyOf(latest),
         List.copyOf(kept));
     ObjectType type = isActor(object.made()) ? StoredActor.type() : state.types().find(object.made().type());
@@ -309,5 +364,6 @@ public final class JournalImport {
     progress.clear();
     latest.clear();
     kept.clear();
+    latestMessages.clear();
   }
 }

@@ -25,6 +25,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -159,6 +160,21 @@ public final class ReplayedState {
   public ObjectVerticle make(Made made, ObjectType type) {
     return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
         true, services);
+  }
+
+  /**
+   * The messages of these actors that are not delivered: their senders, by their numbers.
+   *
+   * @throws Broken as {@link #give}
+   */
+  public Map<Long, String> senders(Predicate<String> names) {
+    Map<Long, String> senders = new HashMap<>();
+    for (RestoredObject object : restored.values()) {
+      if (object instanceof OfActor one && names.test(one.made().object())) {
+        one.actor().messages().forEach(number -> senders.put(number, one.made().object()));
+      }
+    }
+    return senders;
   }
 
   /**

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class LogReplay extends BaseStateMachine {
   /** The only member of a log that a lone host has begun. */
-  static final String FOUNDER = "host";
+  public static final String FOUNDER = "host";
 
   private static final Logger log = LoggerFactory.getLogger(LogReplay.class);
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(LogFiles.GROUP);
@@ -69,8 +69,13 @@ public final class LogReplay extends BaseStateMachine {
    * @return the term in which this host owns the log
    */
   public long run() throws IOException, InterruptedException {
+    return run(FOUNDER);
+  }
+
+  /** As {@link #run()}. @param founder the only member of the log, if it is created */
+  public long run(String founder) throws IOException, InterruptedException {
     Path directory = Files.createDirectories(files.directory().getParent());
-    RaftPeer self = RaftPeer.newBuilder().setId(self(files.voters())).build();
+    RaftPeer self = RaftPeer.newBuilder().setId(self(files.voters(), founder)).build();
     server = RaftServer.newBuilder().setServerId(self.getId()).setGroup(RaftGroup.valueOf(GROUP, self))
         .setOption(RaftStorage.StartupOption.RECOVER).setStateMachine(this).setParameters(new Parameters())
         .setProperties(RatisSettings.alone(directory, LoneMember.class)).build();
@@ -84,12 +89,12 @@ public final class LogReplay extends BaseStateMachine {
   }
 
   /** A log that was the last of a cluster has kept the name of its voter. */
-  private static String self(List<String> voters) {
+  private static String self(List<String> voters, String founder) {
     if (voters.size() > 1) {
       throw new BadJournal("the journal belongs to a cluster with the hosts " + String.join(", ", voters)
           + "; start it with --cluster, or first take the others out with 'holdfast cluster remove'");
     }
-    return voters.isEmpty() ? FOUNDER : voters.get(0);
+    return voters.isEmpty() ? founder : voters.get(0);
   }
 
   /** Closes Ratis. Takes a second. */

@@ -48,8 +48,12 @@ public sealed interface ExportLine {
   record ProgressLine(JournalRecord.Progress progress, long latest) implements ExportLine {
   }
 
-  /** The answer to a call on the object. */
-  record AnswerLine(JournalRecord.Answer answer) implements ExportLine {
+  /**
+   * The answer to a call on the object.
+   *
+   * @param sender the actor whose message the call is; null for the call of a client
+   */
+  record AnswerLine(JournalRecord.Answer answer, String sender) implements ExportLine {
   }
 
   /** An encoded fact. Applied in order, the facts of an object give its state. */

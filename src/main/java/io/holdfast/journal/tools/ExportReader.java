@@ -192,7 +192,7 @@ public final class ExportReader {
       case "object" -> new ObjectLine(new Made(text("object"), number("incarnation"), text("type"), options()),
           number("fact_number"));
       case "progress" -> new ProgressLine(new Progress(text("progress"), number("floor"), open()), number("latest"));
-      case "answer" -> new AnswerLine(answer());
+      case "answer" -> new AnswerLine(answer(), fields.containsKey("sender") ? text("sender") : null);
       case "fact" -> fact();
       case "end" -> new EndLine(number("objects"), number("facts"), number("sessions"), number("answers"),
           number("drops"));

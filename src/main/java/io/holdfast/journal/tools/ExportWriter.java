@@ -100,15 +100,18 @@ public final class ExportWriter {
       return List.of("progress", progressed.progress().session(), "floor", progressed.progress().floor(), "open",
           open == null ? List.of() : Arrays.stream(open).boxed().toList(), "latest", progressed.latest());
     } else if (line instanceof AnswerLine answered) {
-      return fields(answered.answer());
+      return fields(answered.answer(), answered.sender());
     }
     EndLine end = (EndLine) line;
     return List.of("end", true, "objects", end.objects(), "facts", end.facts(), "sessions", end.sessions(), "answers",
         end.answers(), "drops", end.drops());
   }
 
-  private static List<Object> fields(JournalRecord.Answer answer) {
+  private static List<Object> fields(JournalRecord.Answer answer, String sender) {
     List<Object> fields = new ArrayList<>(List.of("answer", answer.session(), "call", answer.callId()));
+    if (sender != null) {
+      fields.addAll(List.of("sender", sender));
+    }
     if (answer.failure() == null) {
       fields.addAll(List.of("result", answer.result()));
     } else {

@@ -5,14 +5,20 @@ import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.single.LogReplay;
+import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.VoterIds;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -23,41 +29,41 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Creates a journal from a complete state: a snapshot and an empty log. The journal is built in
+ * Creates a journal from a complete state: a snapshot and an empty log for each partition. The journal is built in
  * {@code journal.unfinished} and renamed when all of it is on the disk. So a host sees either the whole journal or
  * none.
  */
 @ApiStatus.Internal
 public final class JournalBuilder implements Closeable {
+  /** Ratis takes a second to create a log, and mostly waits. */
+  private static final int LOGS_AT_ONCE = 16;
+
+  private record Log(Path snapshot, SnapshotFile.Output out) {
+  }
+
   private final Path directory;
   private final Path unfinished;
   private final JournalLock lock;
-  private final Path snapshot;
-  private final SnapshotFile.Output out;
+  private final PartitionLayout layout;
+  private final Log[] logs; // of the partitions
+  private SnapshotFile.Output ofObject;
 
-  private JournalBuilder(Path directory, Path unfinished, JournalLock lock, String node, long numbers)
-      throws IOException {
+  private JournalBuilder(Path directory, Path unfinished, JournalLock lock, PartitionLayout layout) {
     this.directory = directory;
     this.unfinished = unfinished;
     this.lock = lock;
-    JournalFile.alone(node, true).write(unfinished);
-    LogFiles files = new LogFiles(unfinished);
-    LogReplay log = new LogReplay(files, record -> { }, read -> { });
-    try {
-      log.run(); // Ratis creates the log
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      log.closeRatis();
-    }
-    snapshot = files.unfinishedSnapshot(log.replayed().whole());
-    out = new SnapshotFile.Output(snapshot, log.replayed().whole().getTerm(),
-        new LogHead(Protocol.OWN.latest(), numbers));
+    this.layout = layout;
+    logs = new Log[layout.count()];
   }
 
   /**
@@ -69,25 +75,74 @@ public final class JournalBuilder implements Closeable {
    * @throws BadJournal if there is a journal already, another process uses the directory, or it cannot be written
    */
   public static JournalBuilder begin(Path directory, String node, long numbers) {
+    return begin(directory, node, numbers, PartitionLayout.UNDIVIDED);
+  }
+
+  /**
+   * As above, for a host that begins a cluster with this layout, and is the only voter of each partition.
+   *
+   * @param layout its cluster has the id of the host, as that of each host that was alone before
+   */
+  public static JournalBuilder begin(Path directory, String node, long numbers, PartitionLayout layout) {
     Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
     try {
       requireEmpty(directory);
       Files.createDirectories(unfinished, PosixFilePermissions.asFileAttribute(
           PosixFilePermissions.fromString("rwx------")));
-      JournalLock lock = JournalLock.take(unfinished);
+      JournalBuilder builder = new JournalBuilder(directory, unfinished, JournalLock.take(unfinished), layout);
       try {
         for (Path old : contents(unfinished)) { // left over from an interrupted import
           LogFiles.deleteAll(old);
         }
-        return new JournalBuilder(directory, unfinished, lock, node, numbers);
+        builder.createLogs(node, numbers);
+        return builder;
       } catch (IOException | RuntimeException e) {
-        lock.close();
+        builder.close();
         throw e;
       }
     } catch (IOException e) {
       throw new BadJournal("cannot create a journal in " + unfinished + " (" + e + "); choose a data directory on a "
           + "writable disk", e);
     }
+  }
+
+  private void createLogs(String node, long numbers) throws IOException {
+    ExecutorService threads = Executors.newFixedThreadPool(LOGS_AT_ONCE, JournalThreads.named("journal-import"));
+    try {
+      List<Callable<Log>> tasks = IntStream.range(0, logs.length)
+          .<Callable<Log>>mapToObj(partition -> () -> logs[partition] = createLog(partition, node, numbers)).toList();
+      for (Future<Log> created : threads.invokeAll(tasks)) {
+        created.get();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause().getMessage(), e.getCause());
+    } finally {
+      threads.shutdown();
+    }
+    if (layout.isDivided()) {
+      PartitionFiles.sync(unfinished);
+      add(layout);
+    }
+  }
+
+  private Log createLog(int partition, String node, long numbers) throws IOException, InterruptedException {
+    Path its = Files.createDirectories(PartitionFiles.of(unfinished, partition));
+    String voter = partition == 0 ? LogReplay.FOUNDER : VoterIds.ofFounder(LogReplay.FOUNDER, partition);
+    (layout.isDivided() ? new JournalFile(node, true, layout.cluster(), voter) : JournalFile.alone(node, true))
+        .write(its);
+    LogFiles files = new LogFiles(its);
+    LogReplay log = new LogReplay(files, record -> { }, read -> { });
+    try {
+      log.run(voter); // Ratis creates the log
+    } finally {
+      log.closeRatis();
+    }
+    Path snapshot = files.unfinishedSnapshot(log.replayed().whole());
+    return new Log(snapshot, new SnapshotFile.Output(snapshot, log.replayed().whole().getTerm(),
+        new LogHead(Protocol.OWN.latest(), numbers)));
   }
 
   private static void requireEmpty(Path directory) throws IOException {
@@ -105,7 +160,9 @@ public final class JournalBuilder implements Closeable {
 
   /** Sets the types, as in {@link StoppedJournal#schema}. */
   public void schema(Map<String, Map<String, Map<String, String>>> types) throws IOException {
-    SchemaFile.write(unfinished, types);
+    for (int partition = 0; partition < logs.length; partition++) {
+      SchemaFile.write(PartitionFiles.of(unfinished, partition), types);
+    }
   }
 
   /** The form of the facts of a type. */
@@ -115,24 +172,33 @@ public final class JournalBuilder implements Closeable {
 
   /** Adds a session, or a call that dropped an object. */
   public void add(StoredRecord record) throws IOException {
-    out.add(record);
+    logs[0].out.add(record);
+    if (record instanceof KeptDrop drop) { // it does not say of which object
+      for (int partition = 1; partition < logs.length; partition++) {
+        logs[partition].out.add(new SessionFloor(drop.caller().session(), 0)); // so the partition learns of its end
+        logs[partition].out.add(drop);
+      }
+    }
   }
 
   /** Begins an object. Its facts follow. */
   public void object(Kept kept) throws IOException {
-    out.object(kept);
+    ofObject = logs[layout.partitionOf(kept.object())].out;
+    ofObject.object(kept);
   }
 
   /** Adds a fact to the current object. */
   public void fact(byte[] encoded) throws IOException {
-    out.fact(encoded);
+    ofObject.fact(encoded);
   }
 
   /** Completes the journal: forces it to the disk and moves it into place. */
   public void finish() throws IOException {
-    out.finish();
-    out.close();
-    LogFiles.finishSnapshot(snapshot);
+    for (Log log : logs) {
+      log.out.finish();
+      log.out.close();
+      LogFiles.finishSnapshot(log.snapshot);
+    }
     lock.close();
     try {
       if (Files.isDirectory(directory)) {
@@ -151,7 +217,11 @@ public final class JournalBuilder implements Closeable {
   /** Deletes an unfinished journal. */
   @Override
   public void close() throws IOException {
-    out.close();
+    for (Log log : logs) {
+      if (log != null) {
+        log.out.close();
+      }
+    }
     if (Files.isDirectory(unfinished)) {
       lock.close();
       LogFiles.deleteAll(unfinished);

@@ -31,7 +31,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Verifies every byte of a journal: checksums, records, facts, and the numbers of the facts. */
+/** Verifies every byte of one partition's journal: checksums, records, facts, and the numbers of the facts. */
 @ApiStatus.Internal
 public final class JournalCheck {
   private final StoppedJournal journal;
@@ -40,6 +40,7 @@ public final class JournalCheck {
   private final Predicate<Made> isStandIn;
   private final Consumer<String> problems;
   private final LongConsumer read;
+  private final boolean namesPartition;
 
   private final Set<String> sessions = new HashSet<>();
   private final Set<String> unknownTypes = new TreeSet<>();
@@ -62,6 +63,13 @@ public final class JournalCheck {
    */
   public record Summary(long objects, long facts, long sessions, long entries, long bytes, long problems,
       Set<String> unknownTypes) {
+    /** Of two partitions together. */
+    public Summary plus(Summary other) {
+      Set<String> unknown = new TreeSet<>(unknownTypes);
+      unknown.addAll(other.unknownTypes);
+      return new Summary(objects + other.objects, facts + other.facts, sessions + other.sessions,
+          entries + other.entries, bytes + other.bytes, problems + other.problems, unknown);
+    }
   }
 
   /**
@@ -78,6 +86,7 @@ public final class JournalCheck {
     this.isStandIn = isStandIn;
     this.problems = problems;
     this.read = read;
+    namesPartition = journal.partition() > 0 || journal.partitions().size() > 1;
   }
 
   public Summary run() {
@@ -101,6 +110,11 @@ public final class JournalCheck {
   private void read(long count) {
     bytes += count;
     read.accept(count);
+  }
+
+  private String recoverBefore(Location at) {
+    return "holdfast journal recover " + (namesPartition ? "--partition " + journal.partition() + " " : "") + "--to "
+        + (at.index() - 1);
   }
 
   private void report(String what) {
@@ -141,8 +155,7 @@ public final class JournalCheck {
       String next = at.inSnapshot()
           ? "restore this file from a backup: the log before it has been deleted"
           : !at.counts() ? "this entry is no longer needed; the next snapshot deletes it"
-          : "restore this file from a backup, or cut the log before it: holdfast journal recover --to "
-              + (at.index() - 1);
+          : "restore this file from a backup, or cut the log before it: " + recoverBefore(at);
       report(at + ": " + what + "; " + next);
     }
 
@@ -201,7 +214,7 @@ public final class JournalCheck {
           + " is expected" : null;
       if (wrong != null) {
         report(at + ", object '" + name(life, turn.incarnation()) + "': " + wrong + "; the object will "
-            + "be Broken: drop it, or cut the log before that: holdfast journal recover --to " + (at.index() - 1));
+            + "be Broken: drop it, or cut the log before that: " + recoverBefore(at));
       }
       life.inLog = true;
       life.next = first + turn.facts().size();

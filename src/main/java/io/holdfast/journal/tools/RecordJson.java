@@ -52,7 +52,7 @@ final class RecordJson {
     } else if (record instanceof JournalRecord.SessionFloor floor) {
       json.put("record", "session_floor").put("session", floor.session()).put("floor", floor.floor());
     } else if (record instanceof PartitionLayout layout) {
-      json.put("record", "partitions").put("version", layout.version()).put("count", layout.count());
+      json.put("record", "partitions").putRawValue("layout", raw(layout.toValue()));
     } else if (record instanceof Kept kept) {
       made(json.put("record", "kept"), kept.made());
       json.put("fact_number", kept.factNumber());

@@ -7,16 +7,19 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.StoredRecord;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -25,11 +28,13 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StoppedJournal implements Closeable {
   private final Path directory;
-  private final JournalLock lock;
+  private final int partition;
+  private final JournalLock lock; // null if another one holds it
   private final JournalFile file;
 
-  private StoppedJournal(Path directory, JournalLock lock, JournalFile file) {
+  private StoppedJournal(Path directory, int partition, JournalLock lock, JournalFile file) {
     this.directory = directory;
+    this.partition = partition;
     this.lock = lock;
     this.file = file;
   }
@@ -44,11 +49,40 @@ public final class StoppedJournal implements Closeable {
   public static StoppedJournal open(Path directory) {
     try {
       JournalFile file = JournalFile.read(directory);
-      return new StoppedJournal(directory, JournalLock.take(directory), file);
+      return new StoppedJournal(directory, 0, JournalLock.take(directory), file);
     } catch (IOException e) {
       throw new BadJournal("the journal in " + directory + " cannot be opened (" + e + "); this user must be "
           + "able to read its files and to write the file 'lock'", e);
     }
+  }
+
+  /** The partitions that have files in this directory, in order: 0, and others if its cluster is divided. */
+  public List<Integer> partitions() throws IOException {
+    return Stream.concat(Stream.of(0), PartitionFiles.stored(directory).stream()).toList();
+  }
+
+  /**
+   * The journal of one of the {@link #partitions}. The lock of this one protects it, so it need not be closed.
+   *
+   * @throws BadJournal if it is unusable
+   */
+  public StoppedJournal partition(int number) throws IOException {
+    Path its = PartitionFiles.of(directory, number);
+    return new StoppedJournal(its, number, null, JournalFile.read(its));
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  /** Whether this host has a log of that partition, and a vote there. Otherwise the log is incomplete, or old. */
+  public boolean votesIn(int number) throws IOException {
+    if (!Files.exists(PartitionFiles.of(directory, number).resolve(JournalFile.NAME))) {
+      return false;
+    }
+    StoppedJournal its = partition(number);
+    List<String> voters = its.voters(); // a backup names none
+    return its.file.begun() && (voters.isEmpty() || its.file.voter().isEmpty() || voters.contains(its.file.voter()));
   }
 
   /** The id of the host that owns this journal. */
@@ -90,9 +124,13 @@ public final class StoppedJournal implements Closeable {
     return SchemaFile.of(directory);
   }
 
-  /** The size of all snapshots and logs in bytes. */
+  /** The size of all snapshots and logs in bytes, those of other partitions included. */
   public long bytes() throws IOException {
-    return files().bytes();
+    long bytes = 0;
+    for (int each : partitions()) {
+      bytes += new LogFiles(PartitionFiles.of(directory, each)).bytes();
+    }
+    return bytes;
   }
 
   /**
@@ -118,6 +156,8 @@ public final class StoppedJournal implements Closeable {
 
   @Override
   public void close() throws IOException {
-    lock.close();
+    if (lock != null) {
+      lock.close();
+    }
   }
 }

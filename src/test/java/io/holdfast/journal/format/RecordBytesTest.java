@@ -12,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -24,6 +25,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Records are written, byte for byte, as docs/durability.md shows them. */
@@ -67,11 +70,28 @@ class RecordBytesTest {
     written(RecordCodec.encode(new BatchRecord(List.of(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)),
         new FactCodec(Fact.class), List.of(), List.of())))),
         "06 01 1a 02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
+    written(RecordCodec.encode(new SessionFloor("n/1", 5)), "07 036e2f31 05");
     written(RecordCodec.encode(new Kept(made, 9, sessions, List.of(7L), List.of())),
         "10 ac02 046a6f6273 057175657565 0d7b226d617873697a65223a307d 09 01 036e2f31 05 02 02 02 07 00");
     written(RecordCodec.encode(new KeptFacts(300, List.of("[\"cleared\",{}]".getBytes(StandardCharsets.UTF_8)))),
         "11 ac02 01 0e5b22636c6561726564222c7b7d5d");
     written(RecordCodec.encode(new KeptDrop(new CallNumber("n/1", 8))), "12 036e2f31 08");
+  }
+
+  @Test
+  void aLayoutIsAsThePageHasIt() throws Exception {
+    PartitionLayout layout = new PartitionLayout(2, "c", 2, 3, 300, Map.of("cart", true), Set.of("eu"),
+        List.of(List.of("a"), List.of("b")), List.of("z"));
+    String json = "{\"version\":2,\"cluster\":\"c\",\"count\":2,\"copies\":3,\"first_number\":300,"
+        + "\"actor_types\":{\"cart\":true},\"kept_tags\":{\"$set\":[\"eu\"]},"
+        + "\"founders\":[[\"a\"],[\"b\"]],\"retired\":[\"z\"]}";
+    byte[] bytes = RecordCodec.encode(layout);
+    assertThat(new String(bytes, 3, bytes.length - 3, StandardCharsets.UTF_8)).isEqualTo(json);
+    assertThat(HexFormat.of().formatHex(bytes, 0, 3)).isEqualTo("08a401");
+    assertThat(Files.readString(Path.of("docs/durability.md"))).contains("08 a401 " + json);
+    List<StoredRecord> read = new ArrayList<>();
+    RecordCodec.decode(bytes, 0, bytes.length, read::add);
+    assertThat(read).containsExactly(layout);
   }
 
   @Test
