@@ -14,7 +14,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -78,15 +77,10 @@ class BackupScriptsTest {
           .contains(backup.files().stream().map(BackupFile::bytes).toList());
     }
 
-    /** The logs of the machines that run. */
-    List<SimulatedLog> logs() {
-      return cluster.hosts().stream().filter(host -> host.log != null && host.runs())
-          .flatMap(host -> IntStream.range(0, PARTITIONS).mapToObj(host.log::ofPartition)).filter(Objects::nonNull)
-          .toList();
-    }
-
+    /** At the hosts that run. */
     int openCopies() {
-      return logs().stream().mapToInt(log -> log.openCopies).sum();
+      return IntStream.range(0, PARTITIONS).boxed().flatMap(each -> cluster.consensus(each).logs.values().stream())
+          .filter(log -> log.host.runs()).mapToInt(log -> log.openCopies).sum();
     }
 
     /** A partition that another host leads than partition 0. */
@@ -157,7 +151,7 @@ class BackupScriptsTest {
       Future<Backup> backup = busy.backup();
       busy.world.until("it holds", 5_000, () -> deposed.leader().openCopies == 1);
       deposed.leader().endLease();
-      deposed.elect(first.ofPartition(deposed.partition), true);
+      deposed.elect(deposed.logs.values().stream().filter(log -> log.host == first.host).findAny().get(), true);
       long entries = deposed.entries.size();
       busy.world.until("the next leader stores an entry", 5_000, () -> deposed.entries.size() > entries);
       first.applier.release();
