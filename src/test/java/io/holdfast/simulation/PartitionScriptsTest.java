@@ -105,6 +105,19 @@ class PartitionScriptsTest {
   }
 
   @Test
+  void aHostWhoseDiskTakesNoCopyGetsItsShareLater() {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost joined = cluster.join();
+      joined.log.refusesCopies = true;
+      cluster.world.run(5_000);
+      assertThat(joined.host().notReady()).get().asString().contains("No space left on device");
+      joined.log.refusesCopies = false;
+      cluster.awaitBalance(List.of(0, 1, 2, 4), MOVES_MS);
+      assertThat(joined.host().notReady()).isEmpty();
+    });
+  }
+
+  @Test
   void whatExistsBeforeTheDivisionStaysInPartitionZero() {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();

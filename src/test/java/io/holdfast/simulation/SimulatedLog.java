@@ -16,6 +16,7 @@ import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +40,8 @@ final class SimulatedLog implements ReplicatedLog {
   final SimulatedThread applier;
   /** Then it reports that a hand-over has failed, though it has worked. */
   boolean missesNextLeader;
+  /** Then the files of other partitions cannot be opened. */
+  boolean refusesCopies;
   /** For backups. */
   int openCopies;
   private final World world;
@@ -384,6 +387,11 @@ final class SimulatedLog implements ReplicatedLog {
 
   // ---------------------------------------------------------------- partitions
 
+  /** Null if this host has not opened it. */
+  SimulatedLog ofPartition(int partition) {
+    return partition == 0 ? this : partitions.get(partition);
+  }
+
   @Override
   public void divide(int partition, PartitionLayout layout) {
     head.divide(partition, layout);
@@ -438,6 +446,9 @@ final class SimulatedLog implements ReplicatedLog {
   @Override
   public Future<ReplicatedLog> openPartition(int partition, String name, String voter) {
     return applier.scheduler().ask(() -> {
+      if (refusesCopies) {
+        return Future.failedFuture(new IOException("No space left on device"));
+      }
       cluster.disk(host.machine).putIfAbsent(partition, new Files(voter, null));
       partitions.put(partition, new SimulatedLog(cluster, partition, host));
       return Future.succeededFuture(partitions.get(partition));

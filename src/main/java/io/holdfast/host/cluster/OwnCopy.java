@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnCopy {
   private static final Logger logger = LoggerFactory.getLogger(OwnCopy.class);
+  private static final long RETRY_MS = 10_000;
 
   private final int partition;
   private final ReplicatedLog first; // null if this node cannot vote
@@ -27,6 +28,7 @@ final class OwnCopy {
   private final Scheduler clock;
   private volatile ReplicatedLog log; // null while it has no copy
   private volatile String failure; // why it could not be opened or deleted; null if it could
+  private volatile String reported;
   private volatile Future<?> lastChange = Future.succeededFuture();
 
   OwnCopy(int partition, ReplicatedLog first, ClusterDirectory.Parts local, Layouts layouts, Scheduler clock) {
@@ -84,13 +86,23 @@ final class OwnCopy {
     return local.partitions().add(partition, opened);
   }
 
+  /** The disk may have been full. Files that are opened again and have no vote are deleted by the leader's order. */
   private void failed(String what, Throwable why) {
+    ReplicatedLog broken = log;
     log = null;
-    if (!(why instanceof Unavailable || why instanceof RejectedExecutionException)) { // else the host is stopping
-      failure = "its copy of partition " + partition + " could not be " + what + " (" + why.getMessage() + ")";
-      logger.error("this host takes no more copies until it is restarted: {}. If other hosts have the partition, its "
-          + "directory may be deleted then", failure);
+    if (why instanceof Unavailable || why instanceof RejectedExecutionException) {
+      return; // the host is stopping
     }
+    failure = "its copy of partition " + partition + " could not be " + what + " (" + why.getMessage() + ")";
+    if (!failure.equals(reported)) {
+      reported = failure;
+      logger.warn("this host takes no copies while {}. It tries again every {} s. If the files are damaged and other "
+          + "hosts have the partition, delete its directory", failure, RETRY_MS / 1000);
+    }
+    (broken == null ? Future.succeededFuture() : broken.close()).onComplete(closed -> clock.after(RETRY_MS, () -> {
+      failure = null;
+      change(() -> open(List.of()));
+    }));
   }
 
   /**
