@@ -84,6 +84,7 @@ public final class Cluster {
     if (ofApplication != 0 && own.getEventBusPort().isEmpty()) {
       own.setEventBusPort(ofApplication);
     }
+    NodeDiscovery.announce(config, own);
     // Joining takes seconds. A port that was chosen before could be taken by then.
     Runnable choosePort = () -> bus.setPort(ClusterPorts.EVENT_BUS.choose(own, log::warn));
     return join(config, vertxOptions, choosePort, MOST_ATTEMPTS).andThen(done -> bus.setPort(ofApplication))

@@ -51,7 +51,7 @@ final class ThreeHosts implements Victim {
   private static final int CUT_OFF_MS = 16_000;
   /**
    * Hosts serve again before the halves of Hazelcast have merged. Another split meanwhile can stall it for minutes, and
-   * with it the start of each host: a limit that docs/cluster.md names.
+   * a host may not be let in meanwhile: a limit that docs/cluster.md names.
    */
   private static final int MERGE_MS = 8_000;
   /** Hosts that took each other for dead have met again after this. */

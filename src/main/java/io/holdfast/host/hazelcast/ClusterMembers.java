@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMembers implements Membership {
   /** The check by which members show that their cluster has no log. */
   public static final String KIND = "kind of cluster";
+  static final String NODE_ID = "__vertx.nodeId";
   private static final Logger log = LoggerFactory.getLogger(ClusterMembers.class);
-  private static final String NODE_ID = "__vertx.nodeId";
   private static final String CHECK = "holdfast.check.";
   private static final String NAME = "cluster name";
   private static final String SECRET = "cluster secret";

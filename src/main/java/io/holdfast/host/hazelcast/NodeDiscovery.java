@@ -1,6 +1,7 @@
 package io.holdfast.host.hazelcast;
 
 import com.hazelcast.config.Config;
+import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.link.BusTransport;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -13,18 +14,30 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells the event bus where other nodes are. It asks Hazelcast for the link of a node, {@code holdfast.host.<nodeId>},
  * only until it has found it once: a link never moves. So hosts reach each other while Hazelcast does not answer, has
  * dropped a member or has lost a registration. All other addresses are Hazelcast's. Thread-safe.
+ *
+ * <p>After a split, Hazelcast's maps can stall for minutes. A node that starts meanwhile does not wait for its entries,
+ * and is reached at the port that it has announced as a member.
  */
 @ApiStatus.Internal
 public final class NodeDiscovery extends HazelcastClusterManager {
   /** Beyond so many, the first nodes are forgotten that are no members any more. */
   public static final int MOST_NODES = 1_000;
   private static final String LINK = BusTransport.ADDRESS_PREFIX;
+  private static final String OWN_ADDRESSES = "holdfast.";
+  private static final String BUS_PORT = "holdfast.bus.port";
+  private static final long LONGEST_READ_MS = 2_000;
+  private static final long LONGEST_WRITE_MS = 5_000;
+  private static final Logger log = LoggerFactory.getLogger(NodeDiscovery.class);
 
   private final int mostNodes;
   private final Runnable joined;
@@ -37,6 +50,14 @@ public final class NodeDiscovery extends HazelcastClusterManager {
     super(config);
     this.mostNodes = mostNodes;
     this.joined = joined;
+  }
+
+  /** Has a new member say where its event bus will listen, unless that port turns out to be taken. */
+  public static void announce(Config config, ClusterOptions options) {
+    int port = options.getEventBusPort().orElse(ClusterPorts.EVENT_BUS.beside(options.getPort()));
+    if (port != 0) {
+      config.getMemberAttributeConfig().setAttribute(BUS_PORT, String.valueOf(port));
+    }
   }
 
   @Override
@@ -76,6 +97,38 @@ public final class NodeDiscovery extends HazelcastClusterManager {
     });
   }
 
+  // ---------------------------------------------------------------- this node
+
+  @Override
+  public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
+    unlessStalled("the place of this node", Future.future(written -> super.setNodeInfo(own, written)), promise);
+  }
+
+  @Override
+  public void addRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
+    if (address.startsWith(OWN_ADDRESSES)) {
+      unlessStalled("the address " + address,
+          Future.future(written -> super.addRegistration(address, registration, written)), promise);
+    } else {
+      super.addRegistration(address, registration, promise);
+    }
+  }
+
+  private void unlessStalled(String what, Future<Void> written, Completable<Void> promise) {
+    written.timeout(LONGEST_WRITE_MS, TimeUnit.MILLISECONDS).recover(e -> {
+      if (written.isComplete()) {
+        return written;
+      }
+      log.warn("Hazelcast has not stored {} yet; this node goes on. Until it has, verticles on nodes without Holdfast "
+          + "may not reach this one", what);
+      written.onFailure(lost -> log.warn("Hazelcast could not store {} ({}); if verticles on nodes without Holdfast "
+          + "need this node, restart it", what, lost.getMessage()));
+      return Future.succeededFuture();
+    }).onComplete(promise);
+  }
+
+  // ---------------------------------------------------------------- the others
+
   /** Until a link is found, a message to it fails. Sent to a node that has none, it would vanish without a word. */
   @Override
   public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
@@ -89,20 +142,31 @@ public final class NodeDiscovery extends HazelcastClusterManager {
       promise.succeed(link);
       return;
     }
-    Future.<List<RegistrationInfo>>future(asked -> super.getRegistrations(address, asked))
+    orAnnounced(node, announced -> link, Future.<List<RegistrationInfo>>future(asked ->
+        super.getRegistrations(address, asked))
         .compose(found -> found.isEmpty() ? Future.succeededFuture(found)
             : Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)).map(place -> {
               remember(node, place).forEach(gone ->
                   bus.registrationsUpdated(new RegistrationUpdateEvent(LINK + gone, List.of())));
               return link;
-            })).onComplete(promise);
+            }))).onComplete(promise);
+  }
+
+  /** What the maps say; if they stall or fail, what follows from the port that the member has announced. */
+  private <T> Future<T> orAnnounced(String node, Function<NodeInfo, T> fromPlace, Future<T> fromMaps) {
+    return fromMaps.timeout(LONGEST_READ_MS, TimeUnit.MILLISECONDS).recover(e -> getHazelcastInstance().getCluster()
+        .getMembers().stream().filter(member -> node.equals(member.getAttribute(ClusterMembers.NODE_ID))
+            && member.getAttribute(BUS_PORT) != null).findAny()
+        .map(member -> new NodeInfo(member.getAddress().getHost(), Integer.parseInt(member.getAttribute(BUS_PORT)),
+            null)).map(fromPlace).map(Future::succeededFuture).orElse(fromMaps));
   }
 
   @Override
   public void getNodeInfo(String node, Completable<NodeInfo> promise) {
     NodeInfo place = known(node);
     if (place == null) {
-      super.getNodeInfo(node, promise);
+      orAnnounced(node, announced -> announced, Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)))
+          .onComplete(promise);
     } else { // not at once: the event bus queues its message after this call, and must before the connection fails
       vertx.runOnContext(queued -> promise.succeed(place));
     }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.ClusterOfHosts;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.spi.impl.operationservice.PartitionTaskFactory;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.LocalCluster;
@@ -21,8 +24,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +127,41 @@ class NodeDiscoveryTest {
 
     await(other.close().otherwiseEmpty(), "the end of a node");
     untilWritesFailWith(link(other), ConnectException.class); // so it has tried a new connection
+  }
+
+  @Test
+  void aNodeStartsAndIsReachedWhileTheMapsOfHazelcastStall() throws IOException {
+    int port = freePort();
+    Vertx first = join(at(port), new VertxOptions());
+    HazelcastInstance member = discovery(first).getHazelcastInstance();
+    CountDownLatch over = new CountDownLatch(1);
+    ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine().getOperationService()
+        .executeOnPartitions(new Stall(over), allPartitionsOf(member));
+    try {
+      arrives(listening(join(at(freePort()).addSeed("127.0.0.1:" + port), new VertxOptions())), "during the stall");
+    } finally {
+      over.countDown();
+    }
+  }
+
+  private static BitSet allPartitionsOf(HazelcastInstance member) {
+    BitSet all = new BitSet();
+    member.getPartitionService().getPartitions().forEach(partition -> all.set(partition.getPartitionId()));
+    return all;
+  }
+
+  /** Holds up the threads on which a member reads and writes its maps. */
+  private record Stall(CountDownLatch over) implements PartitionTaskFactory<Runnable> {
+    @Override
+    public Runnable create(int partition) {
+      return () -> {
+        try {
+          over.await();
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      };
+    }
   }
 
   @Test
