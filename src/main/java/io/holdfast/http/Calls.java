@@ -52,7 +52,7 @@ final class Calls {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     CallData data = new CallData(CallTarget.of(object), operation, arguments, caller(request, known, object),
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(
-            request.request().getHeader(TraceContext.PARENT), request.request().getHeader(TraceContext.STATE)));
+            allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     request.response().closeHandler(gone -> call.clientGone());
     known.session().called();
@@ -157,5 +157,11 @@ final class Calls {
     call(request, "", operation, Arguments.named(arguments)).answer()
         .onSuccess(result -> HttpAnswers.json(request, 200, result))
         .onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
+  }
+
+  /** Several lines of a header are one list. That is right for a tracestate, and makes a traceparent invalid. */
+  private static String allLines(RoutingContext request, String header) {
+    return request.request().headers().contains(header) ? String.join(",", request.request().headers().getAll(header))
+        : null;
   }
 }

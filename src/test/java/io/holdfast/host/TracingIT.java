@@ -154,6 +154,9 @@ class TracingIT {
         "Accept", "*/*").headers().firstValue("set-cookie").orElseThrow().split(";")[0];
     post(http.port(), "/api/objects/jobs/size", "[]", "Cookie", cookie, "traceparent", PARENT);
     assertThat(span("queue.size").getTraceId()).isEqualTo(TRACE);
+    post(http.port(), "/api/objects/jobs/put", "[\"a\"]", "Cookie", cookie, "traceparent", PARENT, "tracestate",
+        "shop=1", "tracestate", "bank=2");
+    assertThat(traceOfNext()).containsEntry("tracestate", "shop=1,bank=2");
   }
 
   @Test
