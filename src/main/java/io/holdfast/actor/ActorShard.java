@@ -89,7 +89,7 @@ final class ActorShard {
       call.fail(refused);
       return;
     }
-    loop.trace(call, actor.cell.counts.type);
+    loop.trace(call, actor.runtime.type());
     actor.meter().called(call.operation());
     if ((++calls & TIMED_OF - 1) != 0) {
       actor.runtime.call(call);

@@ -55,15 +55,16 @@ final class CallMaker {
   }
 
   /**
+   * @param type that declares the operation, for its span
    * @param converter to what the caller takes, for {@link CallRequest}
    * @param persists as in {@link CallRequest}
    * @return a value, or what the converter made of it
    */
-  Future<Object> call(Reference reference, String operation, Arguments arguments, Caller holder, CallTerms terms,
-      Wait wait, boolean persists, Function<Value, ?> converter) {
+  Future<Object> call(Reference reference, String type, String operation, Arguments arguments, Caller holder,
+      CallTerms terms, Wait wait, boolean persists, Function<Value, ?> converter) {
     Promise<Object> promise = promise(terms);
     long deadline = deadline(terms, wait);
-    TraceContext trace = trace(operation, promise);
+    TraceContext trace = trace(type, operation, promise);
     CallRequest request = new CallRequest(reference, reference.begin(), operation, arguments, !wait.isNone(), persists,
         holder, terms, deadline, converter, Origin.current(), trace, promise);
     CallTarget target = reference.target();
@@ -79,9 +80,9 @@ final class CallMaker {
     return promise.future();
   }
 
-  /** Null unless the calling code runs in a trace. */
-  TraceContext trace(String operation, Promise<?> answer) {
-    return ((VertxInternal) vertx).tracer() == null ? null : CallSpan.ofClient(operation, answer.future());
+  /** Null unless the calling code runs in a trace. @param type null if it is not known */
+  TraceContext trace(String type, String operation, Promise<?> answer) {
+    return ((VertxInternal) vertx).tracer() == null ? null : CallSpan.ofClient(type, operation, answer.future());
   }
 
   private void sendTo(Future<RefValue> found, CallRequest request) {

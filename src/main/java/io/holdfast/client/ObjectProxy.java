@@ -60,8 +60,8 @@ final class ObjectProxy implements InvocationHandler {
   /** Sends the recorded calls as one, with the proxy's holder, deadline and guard. */
   Future<List<Object>> batch(RecordedCalls batch) {
     Arguments recorded = Arguments.positional(batch.close());
-    Supplier<Future<List<Object>>> call = () -> calls.call(reference, "batch", recorded, holder, terms, Wait.none(),
-        false, batch::convert).map(batch::complete);
+    Supplier<Future<List<Object>>> call = () -> calls.call(reference, model.name(), "batch", recorded, holder, terms,
+        Wait.none(), false, batch::convert).map(batch::complete);
     return hold == null ? call.get() : hold.call(call);
   }
 
@@ -116,8 +116,8 @@ final class ObjectProxy implements InvocationHandler {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
     boolean releases = hold != null && operation.name().startsWith("release");
-    Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, operation.name(), values, holder,
-        terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
+    Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, model.name(), operation.name(), values,
+        holder, terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
         operation.answersWithData() ? operation.converter() : null), operation.resultReader());
     if (hold == null) {
       return call.get();

@@ -400,7 +400,7 @@ public final class SharedObjects implements ProxiesWithOptions {
       calls.accept(together);
       together.requireUsed();
       RecordedCalls recorded = together.calls();
-      done = together.send(sent -> this.calls.call(hostReference, "batch", Arguments.positional(sent),
+      done = together.send(sent -> this.calls.call(hostReference, "host", "batch", Arguments.positional(sent),
           unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
@@ -446,7 +446,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
     Promise<Object> promise = calls.promise(terms);
     calls.send(CallTarget.of(object), CallRequest.plain(operation, arguments, false, unnamed, deadline,
-        Origin.current(), calls.trace(operation, promise), promise));
+        Origin.current(), calls.trace(null, operation, promise), promise));
     return CallFutures.map(promise.future(), Value.class::cast);
   }
 

@@ -18,10 +18,12 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The span of a traced call at its object. It goes through the tracer of Vert.x, so Holdfast needs no tracing library.
+ * Names follow OpenTelemetry's conventions for RPC.
  * Spans have no arguments, results or error messages, because these contain users' data.
  */
 @ApiStatus.Internal
 public final class CallSpan {
+  private static final String SYSTEM = "holdfast";
   private static final TagExtractor<List<Map.Entry<String, String>>> TAGS = new TagExtractor<>() {
     @Override
     public int len(List<Map.Entry<String, String>> tags) {
@@ -56,17 +58,36 @@ public final class CallSpan {
   private CallPhase phase = CallPhase.TURN;
   private long sinceNs;
 
-  /** Begins the span of a call with a trace context. @param object the context of its object, which has a tracer */
-  public CallSpan(ContextInternal object, String type, Call call, LongSupplier nanos) {
+  /**
+   * Begins the span of a call with a trace context.
+   *
+   * @param object the context of its object, which has a tracer
+   * @param method as {@link #method} gives it; null if the type has no such operation
+   */
+  public CallSpan(ContextInternal object, String method, Call call, LongSupplier nanos) {
     this.nanos = nanos;
     context = object.duplicate(); // the tracer keeps its span there
     String name = call.target().name();
-    String operation = HoldfastException.shortened(call.operation());
-    span = tracer(context).receiveRequest(context, SpanKind.RPC, TracingPolicy.PROPAGATE,
-        List.of(Map.entry("rpc.system", "holdfast"), Map.entry("rpc.service", type), Map.entry("rpc.method", operation),
-            Map.entry("holdfast.object", Names.isAnonymous(name) ? "~" : name)), // such a name is a capability
-        type + "." + operation, call.data().trace().headers().entrySet(), TAGS);
+    List<Map.Entry<String, String>> tags = tagsOf(method, call.operation());
+    tags.add(Map.entry("holdfast.object", Names.isAnonymous(name) ? "~" : name)); // such a name is a capability
+    span = tracer(context).receiveRequest(context, SpanKind.RPC, TracingPolicy.PROPAGATE, tags,
+        method == null ? SYSTEM : method, call.data().trace().headers().entrySet(), TAGS);
     sinceNs = nanos.getAsLong();
+  }
+
+  /** What spans call an operation that is known to exist. */
+  public static String method(String type, String operation) {
+    return type + "/" + operation;
+  }
+
+  /** Callers can make up any number of operations, and collectors keep a series for each method and span name. */
+  private static List<Map.Entry<String, String>> tagsOf(String method, String operation) {
+    List<Map.Entry<String, String>> tags = new ArrayList<>(List.of(Map.entry("rpc.system.name", SYSTEM),
+        Map.entry("rpc.system", SYSTEM), Map.entry("rpc.method", method == null ? "_OTHER" : method)));
+    if (method == null) {
+      tags.add(Map.entry("rpc.method_original", HoldfastException.shortened(operation)));
+    }
+    return tags;
   }
 
   @SuppressWarnings("unchecked") // a tracer gets back what it has made
@@ -77,26 +98,37 @@ public final class CallSpan {
   /**
    * Makes the client's span of a call, if the calling code runs in a trace.
    *
+   * @param type that declares the operation; null if the caller has only given its name
    * @param answer ends the span
    * @return what the call carries; null for nothing
    */
-  public static TraceContext ofClient(String operation, Future<?> answer) {
+  public static TraceContext ofClient(String type, String operation, Future<?> answer) {
     ContextInternal context = ContextInternal.current();
     if (context == null) {
       return null;
     }
     Map<String, String> headers = new HashMap<>();
+    String method = type == null ? null : method(type, operation);
     Object span = context.tracer() == null ? null : tracer(context).sendRequest(context, SpanKind.RPC,
-        TracingPolicy.PROPAGATE, List.of(Map.entry("rpc.system", "holdfast"), Map.entry("rpc.method", operation)),
-        operation, headers::put, TAGS);
+        TracingPolicy.PROPAGATE, tagsOf(method, operation), method == null ? SYSTEM : method, headers::put, TAGS);
     if (span != null) {
-      answer.onComplete(done -> tracer(context).receiveResponse(context, List.of(), span, bare(done.cause()), TAGS));
+      answer.onComplete(done -> {
+        List<Map.Entry<String, String>> tags = new ArrayList<>();
+        tracer(context).receiveResponse(context, tags, span, report(done.cause(), span, tags), TAGS);
+      });
     }
     return TraceContext.of(headers.get(TraceContext.PARENT), headers.get(TraceContext.STATE));
   }
 
-  private static Throwable bare(Throwable failure) {
-    return failure == null ? null : new VertxException(failure.getClass().getSimpleName(), true);
+  /** Marks the span of a failure, and adds its tag. @return the failure without message and stack; null for none */
+  private static Throwable report(Throwable failure, Object span, List<Map.Entry<String, String>> tags) {
+    if (failure == null) {
+      return null;
+    }
+    String type = failure instanceof HoldfastException own ? own.code().label() : failure.getClass().getName();
+    tags.add(Map.entry("error.type", type));
+    SpanStatus.setError(span);
+    return new VertxException(type, true);
   }
 
   synchronized void enter(CallPhase next) {
@@ -110,6 +142,6 @@ public final class CallSpan {
   /** @param failure null if the call has a result */
   synchronized void end(HoldfastException failure) {
     enter(phase);
-    tracer(context).sendResponse(context, times, span, bare(failure), TAGS);
+    tracer(context).sendResponse(context, times, span, report(failure, span, times), TAGS);
   }
 }

@@ -26,7 +26,7 @@ public interface Loop extends Clock {
   }
 
   /** Begins the span of a call that is part of a trace. */
-  default void trace(Call call, String type) {
+  default void trace(Call call, ObjectType type) {
     // nobody collects spans
   }
 

@@ -7,7 +7,6 @@ import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallSpan;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
@@ -218,8 +217,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
-    if (call.data().trace() != null && context.tracer() != null) {
-      call.tracedBy(new CallSpan(context, runtime.type().name(), call, System::nanoTime));
+    if (call.data().trace() != null) {
+      ContextLoop.trace(context, call, runtime.type());
     }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));

@@ -75,7 +75,8 @@ class OrderAfterDropTest {
   }
 
   private Future<Object> call(String operation, Wait wait) {
-    return calls.call(reference, operation, Arguments.positional(), new Caller("session", "", Call.NOT_REPEATED, 0),
+    return calls.call(reference, "queue", operation, Arguments.positional(),
+        new Caller("session", "", Call.NOT_REPEATED, 0),
         CallTerms.NONE, wait, false, null);
   }
 

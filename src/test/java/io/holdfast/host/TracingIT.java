@@ -14,6 +14,8 @@ import io.holdfast.kit.PythonScript;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedQueue;
 import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -75,8 +77,12 @@ class TracingIT {
   }
 
   private SpanData span(String name) {
+    return span(name, SpanKind.SERVER);
+  }
+
+  private SpanData span(String name, SpanKind kind) {
     Supplier<Optional<SpanData>> found = () -> exporter.getFinishedSpanItems().stream()
-        .filter(span -> span.getName().equals(name)).findFirst();
+        .filter(span -> span.getName().equals(name) && span.getKind() == kind).findFirst();
     LocalCluster.until(vertx, "the span " + name, Duration.ofSeconds(30), () -> found.get().isPresent()).await();
     return found.get().get();
   }
@@ -113,10 +119,10 @@ class TracingIT {
     List<String> worker = PythonScript.run(python, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath()
         + File.pathSeparator + packages), Path.of("src/test/python/traced_worker.py").toAbsolutePath(), bridge, KEY);
 
-    SpanData client = span("put_nowait");
+    SpanData client = span("queue/put_nowait", SpanKind.CLIENT);
     assertThat(client.getParentSpanId()).isEqualTo(span("POST").getSpanId());
-    assertThat(span("queue.put_nowait").getParentSpanId()).isEqualTo(client.getSpanId());
-    assertThat(worker).containsExactly(client.getTraceId(), span("queue.acknowledge").getParentSpanId(),
+    assertThat(span("queue/put_nowait").getParentSpanId()).isEqualTo(client.getSpanId());
+    assertThat(worker).containsExactly(client.getTraceId(), span("queue/acknowledge").getParentSpanId(),
         client.getSpanId());
     assertThat(exporter.getFinishedSpanItems()).extracting(SpanData::getTraceId).containsOnly(client.getTraceId());
   }
@@ -124,14 +130,42 @@ class TracingIT {
   @Test
   void aSpanSaysWhereTheCallWaitedAndHasNoData() {
     assertThatThrownBy(send(PARENT, "", "get", 50)::await).isNotNull();
-    SpanData get = span("queue.get");
+    SpanData get = span("queue/get");
     assertThat(get.getTraceId()).isEqualTo(TRACE);
     assertThat(get.getAttributes().asMap().keySet()).extracting(AttributeKey::getKey)
         .contains("holdfast.turn_us", "holdfast.journal_us");
     assertThat(Long.parseLong(get.getAttributes().get(AttributeKey.stringKey("holdfast.object_us"))))
         .isGreaterThan(40_000);
     assertThatThrownBy(send(PARENT, "", "extend", "confidential")::await).isNotNull();
-    assertThat(span("queue.extend").toString()).contains("BadArguments").doesNotContain("confidential");
+    assertThat(span("queue/extend").toString()).contains("BadArguments").doesNotContain("confidential");
+  }
+
+  private static String attribute(SpanData span, String name) {
+    return span.getAttributes().get(AttributeKey.stringKey(name));
+  }
+
+  @Test
+  void theSpansOfAFailedCallHaveItsErrorAndThoseOfAnUnknownOperationOneName() throws Exception {
+    SharedObjects objects = SharedObjects.connect(vertx, bridge, KEY).await();
+    Router routes = Router.router(vertx);
+    routes.post("/").respond(request -> jobs.getNowait().transform(empty -> objects.call("jobs", "made_up"))
+        .transform(unknown -> jobs.size()));
+    post(vertx.createHttpServer().requestHandler(routes).listen(0, "127.0.0.1").await().actualPort(), "/", "",
+        "Accept", "*/*");
+    for (SpanKind kind : List.of(SpanKind.CLIENT, SpanKind.SERVER)) {
+      SpanData empty = span("queue/get_nowait", kind);
+      assertThat(empty.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
+      assertThat(attribute(empty, "error.type")).isEqualTo("Empty");
+      assertThat(attribute(empty, "rpc.system.name")).isEqualTo("holdfast");
+      assertThat(attribute(empty, "rpc.method")).isEqualTo("queue/get_nowait");
+      SpanData unknown = span("holdfast", kind);
+      assertThat(attribute(unknown, "error.type")).isEqualTo("NoSuchOperation");
+      assertThat(attribute(unknown, "rpc.method")).isEqualTo("_OTHER");
+      assertThat(attribute(unknown, "rpc.method_original")).isEqualTo("made_up");
+      SpanData good = span("queue/size", kind);
+      assertThat(good.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
+      assertThat(attribute(good, "error.type")).isNull();
+    }
   }
 
   @Test
@@ -153,7 +187,7 @@ class TracingIT {
     String cookie = post(http.port(), "/api/session", JsonObject.of("op", "once", "token", http.newLink()).encode(),
         "Accept", "*/*").headers().firstValue("set-cookie").orElseThrow().split(";")[0];
     post(http.port(), "/api/objects/jobs/size", "[]", "Cookie", cookie, "traceparent", PARENT);
-    assertThat(span("queue.size").getTraceId()).isEqualTo(TRACE);
+    assertThat(span("queue/size").getTraceId()).isEqualTo(TRACE);
     post(http.port(), "/api/objects/jobs/put", "[\"a\"]", "Cookie", cookie, "traceparent", PARENT, "tracestate",
         "shop=1", "tracestate", "bank=2");
     assertThat(traceOfNext()).containsEntry("tracestate", "shop=1,bank=2");
@@ -169,6 +203,6 @@ class TracingIT {
         await holdfast.queue('jobs').put('blue');
         await holdfast.close();
         """, bridge, KEY, PARENT).redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor()).isZero();
-    assertThat(span("queue.put").getTraceId()).isEqualTo(TRACE);
+    assertThat(span("queue/put").getTraceId()).isEqualTo(TRACE);
   }
 }
