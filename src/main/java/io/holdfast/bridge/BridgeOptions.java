@@ -64,7 +64,7 @@ public final class BridgeOptions {
       throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
     }
     this.key = key.clone();
-    net = VanishedPeers.notice(new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true));
+    net = new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true);
   }
 
   /**
@@ -200,7 +200,7 @@ public final class BridgeOptions {
 
   /**
    * Sets how long a connection may take nothing of what it is owed before it is cut; default 30 s, longer than a
-   * garbage collection or a short break of the network.
+   * garbage collection or a short break of the network. With more, a machine that has vanished may be noticed as late.
    */
   public BridgeOptions setStallMs(long ms) {
     stallMs = atLeast(1, "stallMs", ms);
@@ -244,7 +244,7 @@ public final class BridgeOptions {
 
   /** The options of the server, whose port is 0 for any free one. */
   NetServerOptions net() {
-    return new NetServerOptions(net);
+    return VanishedPeers.notice(new NetServerOptions(net), stallMs);
   }
 
   /** @deprecated Use the constructor. */

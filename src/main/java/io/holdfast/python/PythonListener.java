@@ -4,13 +4,11 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.object.Clock;
 import io.holdfast.wire.MutualChallenge;
 import io.holdfast.wire.SpareArray;
-import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -49,8 +47,7 @@ final class PythonListener implements Deployable {
   public Future<?> deploy(Context given) {
     context = (ContextInternal) given;
     functions = new ServerFunctions(setup, context.nettyEventLoop());
-    server = given.owner().createNetServer(VanishedPeers.notice(new NetServerOptions().setHost(setup.options().host)
-        .setPort(port).setTcpNoDelay(true)));
+    server = given.owner().createNetServer(setup.options().net().setPort(port));
     server.connectHandler(this::connected);
     sweep = given.owner().setPeriodic(SWEEP_EVERY_MS, tick -> {
       long now = setup.clock().nowMs();

@@ -1,6 +1,8 @@
 package io.holdfast.python;
 
 import io.holdfast.value.Keys;
+import io.holdfast.wire.VanishedPeers;
+import io.vertx.core.net.NetServerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +144,10 @@ public final class PythonOptions {
     return setHandshakeMs(time.toMillis());
   }
 
-  /** Sets how long a client may read nothing of its answer before it is disconnected; default 30 s. */
+  /**
+   * Sets how long a client may read nothing of its answer before it is disconnected; default 30 s. With more, a machine
+   * that has vanished may be noticed as late.
+   */
   public PythonOptions setStallMs(long ms) {
     stallMs = positive("stallMs", ms);
     return this;
@@ -184,5 +189,9 @@ public final class PythonOptions {
   @Deprecated
   public PythonOptions withAddress(String host, int port) {
     return new PythonOptions(this).setAddress(host, port);
+  }
+
+  NetServerOptions net() {
+    return VanishedPeers.notice(new NetServerOptions().setHost(host).setTcpNoDelay(true), stallMs);
   }
 }

@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Lets the system close connections to machines that have vanished: that have lost their power or their network, and so
- * never said goodbye. This takes less than 30 s. A program that only does nothing keeps its connection, because its
+ * never said goodbye. This takes at most about 30 s. A program that only does nothing keeps its connection, because its
  * system answers.
  */
 @ApiStatus.Internal
@@ -18,7 +18,7 @@ public final class VanishedPeers {
   private static final int INTERVAL_S = 5;
   private static final int PROBES = 3;
   /** Without an answer to data that was sent, there are no probes. */
-  private static final int UNANSWERED_MS = 25_000;
+  private static final int UNANSWERED_MS = 30_000;
   /** The names that Java has for them, where it has them: a runtime without the module jdk.net does not. */
   private static final Map<String, Integer> OF_JAVA = Map.of("TCP_KEEPIDLE", IDLE_S, "TCP_KEEPINTERVAL", INTERVAL_S,
       "TCP_KEEPCOUNT", PROBES);
@@ -28,7 +28,16 @@ public final class VanishedPeers {
 
   /** For the native transport. */
   public static <T extends TCPSSLOptions> T notice(T options) {
-    options.setTcpKeepAlive(true).setTcpUserTimeout(UNANSWERED_MS);
+    return notice(options, UNANSWERED_MS);
+  }
+
+  /**
+   * The same where a program may read nothing for that long. Linux applies the time for unanswered data also to a peer
+   * that answers but has no room, so it must not be the shorter one.
+   */
+  public static <T extends TCPSSLOptions> T notice(T options, long stallMs) {
+    options.setTcpKeepAlive(true)
+        .setTcpUserTimeout((int) Math.min(Integer.MAX_VALUE, Math.max(UNANSWERED_MS, stallMs)));
     try {
       options.setTcpKeepAliveIdleSeconds(IDLE_S).setTcpKeepAliveIntervalSeconds(INTERVAL_S)
           .setTcpKeepAliveCount(PROBES);

@@ -58,7 +58,7 @@ class SettingsDocumentsTest {
         one line for each error, which names the key and what is allowed. `holdfast serve --check --config FILE` only
         checks. Settings that an earlier version had still work or are ignored; the host says which to change.
 
-        The host notices within 30 s that a client's machine has lost its power or its network, at every address. This
+        The host notices in about 30 s that a client's machine has lost its power or its network, at every address. This
         time cannot be set. `limits.bridge.idleMs` also finds programs that hang.
 
         | key | takes | unit | default | meaning |
