@@ -65,12 +65,7 @@ final class FormerLimits {
 
   /** @throws UsageException for a value that version 0.1 refused, too */
   void put(String key, JsonNode value, String source) {
-    SettingKind kind = ALL.get(key).kind();
-    Object read = kind.reading().apply(value, source);
-    if (read == null) {
-      throw UsageException.of(source, value.isTextual() ? value.textValue() : value, "use " + kind.allowed());
-    }
-    given.put(key, (Long) read);
+    given.put(key, (Long) ALL.get(key).kind().read(value, source));
   }
 
   /** Those that were given, in the order of their file. */

@@ -41,11 +41,7 @@ final class FormerSettings {
 
   private void renamed(String key, Setting now, JsonNode value) {
     String source = file + ": " + key;
-    Object read = now.kind().reading().apply(value, source);
-    if (read == null) {
-      throw UsageException.of(source, value.textValue(), "use " + now.kind().allowed());
-    }
-    settings.put(now, read, source);
+    settings.put(now, now.kind().read(value, source), source);
     settings.warn(source + " is called " + now.key() + " now; the old name still works");
   }
 

@@ -43,6 +43,8 @@ final class QuotaSettings {
       JsonNode most = part.getValue();
       if (limits.containsKey(part.getKey()) && most.isIntegralNumber() && most.canConvertToLong()) {
         limits.get(part.getKey()).accept(most.longValue());
+      } else if (limits.containsKey(part.getKey()) && SettingKind.unquoted(most) != null) {
+        throw UsageException.of(source + ": " + part.getKey(), most.textValue(), "use a whole number, without quotes");
       } else if (!part.getKey().equals(key)) {
         throw malformed(node, source);
       }

@@ -1,6 +1,8 @@
 package io.holdfast.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -15,15 +17,16 @@ import java.util.regex.PatternSyntaxException;
  * @param reading reads a value, whose place it is told, too; returns null if the value is not of this kind
  */
 record SettingKind(String allowed, String unit, BiFunction<JsonNode, String, Object> reading) {
+  private static final String TEXT = "text";
   private static final int LONGEST_TEXT = 4096;
   private static final int MOST_TEXTS = 10_000;
 
   static SettingKind text() {
-    return new SettingKind("text", "", (node, source) -> textOf(node));
+    return new SettingKind(TEXT, "", (node, source) -> textOf(node));
   }
 
   static SettingKind optionalText() {
-    return new SettingKind("text or null", "", text().reading());
+    return new SettingKind(TEXT + " or null", "", text().reading());
   }
 
   static SettingKind listening() {
@@ -84,6 +87,25 @@ record SettingKind(String allowed, String unit, BiFunction<JsonNode, String, Obj
       }
       return patterns;
     });
+  }
+
+  /** @throws UsageException if the value is not of this kind */
+  Object read(JsonNode node, String source) {
+    Object value = reading.apply(node, source);
+    if (value != null) {
+      return value;
+    }
+    JsonNode unquoted = unquoted(node);
+    String quotes = unquoted != null && reading.apply(unquoted, source) != null ? ", without quotes"
+        : (node.isNumber() || node.isBoolean()) && allowed.startsWith(TEXT) ? ", in double quotes" : "";
+    throw UsageException.of(source, node.isTextual() ? node.textValue() : node, "use " + allowed + quotes);
+  }
+
+  /** The whole number or truth value that this text spells; null for all else. */
+  static JsonNode unquoted(JsonNode node) {
+    String text = node.isTextual() ? node.textValue().strip() : "";
+    return text.matches("-?[0-9]{1,18}") ? LongNode.valueOf(Long.parseLong(text))
+        : text.matches("true|false") ? BooleanNode.valueOf(text.equals("true")) : null;
   }
 
   private static String textOf(JsonNode node) {

@@ -89,11 +89,7 @@ final class SettingsFile {
   }
 
   private static Object read(Setting setting, JsonNode node, String source) {
-    Object value = setting.kind().reading().apply(node, source);
-    if (value == null && !(node.isNull() && setting.absent() == null)) {
-      throw UsageException.of(source, node.isTextual() ? node.textValue() : node, "use " + setting.kind().allowed());
-    }
-    return value;
+    return node.isNull() && setting.absent() == null ? null : setting.kind().read(node, source);
   }
 
   private static String keysBelow(String prefix) {

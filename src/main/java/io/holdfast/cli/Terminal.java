@@ -33,8 +33,21 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
     return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive);
   }
 
+  /**
+   * A leading {@code ~} is the home directory: no shell expands it in a file of settings, or behind {@code --data=}.
+   * Version 0.2 made a directory of that name, and what is there is still found.
+   */
   Path resolve(String path) {
-    return directory.resolve(path).normalize();
+    Path literal = directory.resolve(path).normalize();
+    if (!beginsAtHome(path) || Files.exists(literal)) {
+      return literal;
+    }
+    String home = environment.getOrDefault("HOME", "");
+    return directory.resolve((home.isEmpty() ? System.getProperty("user.home") : home) + path.substring(1)).normalize();
+  }
+
+  static boolean beginsAtHome(String path) {
+    return path.equals("~") || path.startsWith("~/");
   }
 
   /** The path of a program on the PATH. */

@@ -66,6 +66,36 @@ class HandwrittenInputTest {
   }
 
   @Test
+  void wrongQuotesAreNamed() throws Exception {
+    assertThat(check("""
+        {"limits": {"objects": "5000", "sessions": "many", "bridge": {"stallMs": "60000"}}, "inMemory": "true",
+         "quotas": [{"names": "*", "items": "7"}], "data": 2024}
+        """).err()).satisfiesExactlyInAnyOrder(
+        line -> assertThat(line).contains("limits.objects").endsWith(", without quotes"),
+        line -> assertThat(line).contains("limits.sessions").doesNotContain("quotes"),
+        line -> assertThat(line).contains("stallMs").endsWith(", without quotes"),
+        line -> assertThat(line).contains("inMemory").endsWith("use true or false, without quotes"),
+        line -> assertThat(line).contains("quotas: items").endsWith(", without quotes"),
+        line -> assertThat(line).contains("data").endsWith("use text, in double quotes"));
+  }
+
+  @Test
+  void aTildeIsTheHomeDirectoryUnlessAnEarlierVersionHasPutDataBelowIt() throws Exception {
+    Path home = Files.createDirectory(directory.resolve("home"));
+    Files.writeString(home.resolve("key"), "a key");
+    Files.writeString(home.resolve("holdfast"), "no directory");
+    Files.writeString(home.resolve("h.json"), "{\"data\": \"~/holdfast\"}");
+    String[] check = {"serve", "--check", "--config=~/h.json", "--authkey-file=~/key"};
+    Map<String, String> environment = Map.of("HOME", home.toString());
+    assertThat(CommandRun.run(directory, environment, check).onlyError()).contains("home/holdfast' is not a directory");
+
+    Files.createDirectories(directory.resolve("~/holdfast"));
+    Ended ended = CommandRun.run(directory, environment, check);
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.onlyError()).contains("/~/holdfast'", "move the data");
+  }
+
+  @Test
   void retiredSettingsAreWarnings() throws Exception {
     Ended ended = check("""
         {"http": "127.0.0.1:0", "journal": {"shards": 4}, "access": {"reloadMs": 10}, "cluster": null}

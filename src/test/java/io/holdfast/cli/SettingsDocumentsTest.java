@@ -48,8 +48,8 @@ class SettingsDocumentsTest {
 
         `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. It needs only
         those that you change. A dot in a key stands for a nested object: `limits.objects` is
-        `{"limits": {"objects": …}}`. Relative paths start at the working directory. The file may have comments, and a
-        comma behind the last item.
+        `{"limits": {"objects": …}}`. Relative paths start at the working directory, and `~/` is the home directory.
+        The file may have comments, and a comma behind the last item.
 
         Options of the command line override the environment (`HOLDFAST_AUTHKEY`), which overrides the file.
         [commands.md](commands.md#serve) lists the options.
