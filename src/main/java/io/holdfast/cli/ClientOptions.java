@@ -7,7 +7,6 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.util.function.BiFunction;
@@ -101,7 +100,7 @@ final class ClientOptions {
       address = address.withCertificate(terminal.resolve(certificate).toString(),
           terminal.resolve(certificateKey).toString());
     }
-    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    Vertx vertx = Vertx.vertx(CommandLoop.options());
     return SharedObjects.connect(vertx, address)
         .recover(failure -> Future.failedFuture(new NoConnection(failure instanceof Denied
             ? host + " denies this client: " + failure.getMessage() + " (" + key + "; give the "

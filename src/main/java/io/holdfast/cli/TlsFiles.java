@@ -1,7 +1,6 @@
 package io.holdfast.cli;
 
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -86,7 +85,7 @@ final class TlsFiles implements AutoCloseable {
     if (Vertx.currentContext() != null) {
       return Vertx.currentContext().owner();
     } else if (own == null) {
-      own = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
+      own = Vertx.vertx(CommandLoop.options()
           .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
     }
     return own;

@@ -9,6 +9,7 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -44,7 +45,8 @@ public final class Demo {
   private static final long CONNECT_MS = 10_000;
   private static final long DEADLINE_MS = 120_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  /** On a busy machine, warnings about blocked threads would bury the output. */
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setBlockedThreadCheckInterval(Integer.MAX_VALUE));
   private final List<Job> work = Job.chunks(FIRST, NUMBERS, CHUNK);
   private final Scoreboard board = new Scoreboard(work);
   private final ProgressBar progress;

@@ -1,0 +1,75 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.journal.Events;
+import io.holdfast.kit.LongTest;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
+
+@LongTest
+class StalledCommandTest {
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final CompletableFuture<Void> goesOn = new CompletableFuture<>();
+
+  private void stall(String name) {
+    Thread.currentThread().setName(name);
+    goesOn.join();
+  }
+
+  private long warningsAbout(String thread) {
+    return log.list.stream().filter(line -> line.getFormattedMessage().contains(thread)).count();
+  }
+
+  /** An ordinary event loop that stalls later shows when the warnings would have come. */
+  @Test
+  @Timeout(120)
+  void aCommandThatGetsNoTimeSaysNothingOfBlockedThreads() {
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    root.addAppender(log);
+    CompletableFuture<Void> prints = new CompletableFuture<>();
+    PrintStream pager = new PrintStream(new OutputStream() {
+      @Override
+      public void write(int character) {
+        prints.complete(null);
+        stall("loop-of-command");
+      }
+    });
+    Vertx vertx = Vertx.vertx();
+    try {
+      Bridge bridge = Bridge.start(Host.start(vertx, new HostOptions()).await(),
+          new BridgeOptions(new byte[] {'k'}).setAddress("127.0.0.1", 0)).await();
+      Future<Integer> command = HoldfastCommand.run(new Terminal(InputStream.nullInputStream(), pager, pager,
+          Map.of(AuthKey.VARIABLE, "k"), Path.of(""), false), "top", "--once", "--at", "127.0.0.1:" + bridge.port());
+      prints.join();
+      vertx.runOnContext(now -> stall("ordinary-loop"));
+      Events.until(() -> warningsAbout("ordinary-loop") >= 2, "two warnings of Vert.x");
+      goesOn.complete(null);
+      assertThat(command.await()).isZero();
+      assertThat(warningsAbout("loop-of-command")).isZero();
+    } finally {
+      goesOn.complete(null);
+      root.detachAppender(log);
+      vertx.close().await();
+    }
+  }
+}
