@@ -146,7 +146,7 @@ class Manager(Registry, _Objects):
         @param patience: how many seconds calls wait while no host answers
         @param instances: whether instances of any class are opened. To open one runs code of that class: say True only
             if you trust everybody who has the host's key. By default only for a host that this program has started
-        @param name: what the host shows to people; by default the name of the program's file
+        @param name: what the host shows to people; by default the program's file and its process id
         @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs
             for longer, it loses its locks after the lease. Not for programs with long calls of native code, which may
             stop all threads

@@ -378,7 +378,8 @@ class Session:
         wish: Dict[str, Any] = {
             "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True,
             "lease": int(settings.lease * 1000),
-            "language": "python", "name": settings.name or os.path.basename(sys.argv[0] or "python")[:255],
+            "language": "python",
+            "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if settings.idle is not None:
             wish["idle"] = int(settings.idle * 1000)

@@ -10,6 +10,7 @@ import io.holdfast.overview.Ages;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.Loss;
+import io.holdfast.overview.Namesakes;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Held;
@@ -101,9 +102,11 @@ final class TopCommand implements CliCommand {
     if (!overview.held().isEmpty()) {
       out.println();
       TextTable held = new TextTable("OBJECT", "TYPE", "STATE", "HELD BY", "FOR", "WAITING, THE NEXT ONE FIRST");
+      Namesakes namesakes = new Namesakes(overview);
       overview.held().forEach(one -> held.add(InUse.label(one.name()), one.type(), state(one.state()),
-          holders(one, overview.clients()),
-          one.who().held() == 0 ? "-" : Ages.text(one.who().holders().get(0).heldMs()), waiting(one.who())));
+          holders(one, overview.clients(), namesakes),
+          one.who().held() == 0 ? "-" : Ages.text(one.who().holders().get(0).heldMs()),
+          waiting(one.who(), namesakes)));
       held.print(out);
     }
     if (!overview.queues().isEmpty()) {
@@ -179,7 +182,7 @@ final class TopCommand implements CliCommand {
     return String.format(Locale.ROOT, number < 10 ? "%.1f" : "%,.0f", number);
   }
 
-  private static String holders(Held held, List<Client> clients) {
+  private static String holders(Held held, List<Client> clients, Namesakes namesakes) {
     List<Who.Holds> holders = held.who().holders();
     if (holders.isEmpty()) {
       return "-";
@@ -188,17 +191,17 @@ final class TopCommand implements CliCommand {
     String address = clients.stream().filter(one -> one.client().equals(first.client()) && !one.address().isEmpty())
         .map(one -> " at " + one.address()).findFirst().orElse("");
     String next = first.kind().equals(Who.JOB) ? first.leaseLeftMs().map(ms -> " in " + Ages.text(ms)).orElse("") : "";
-    return name(first.name(), first.client()) + next + address + more(held.who().held() - 1);
+    return name(first.name(), first.client(), namesakes) + next + address + more(held.who().held() - 1);
   }
 
-  private static String waiting(Who who) {
+  private static String waiting(Who who, Namesakes namesakes) {
     return who.waits() == 0 ? "-" : who.waiting().stream().limit(MOST_WAITING)
-        .map(wait -> name(wait.name(), wait.client())).collect(Collectors.joining(", "))
+        .map(wait -> name(wait.name(), wait.client(), namesakes)).collect(Collectors.joining(", "))
         + more(who.waits() - Math.min(MOST_WAITING, who.waiting().size()));
   }
 
-  private static String name(String name, String id) {
-    return !name.isEmpty() ? name : id.isEmpty() ? "(not known)" : id;
+  private static String name(String name, String id, Namesakes namesakes) {
+    return !name.isEmpty() ? namesakes.label(id, name) : id.isEmpty() ? "(not known)" : id;
   }
 
   private static String more(int more) {

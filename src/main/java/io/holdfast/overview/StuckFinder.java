@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 final class StuckFinder {
   private static final int MOST_NAMED = 3;
 
+  private final Namesakes namesakes;
   private final Thresholds thresholds;
   private final Map<String, Client> clients;
   private final Set<String> blocked = new HashSet<>(); // clients that wait for the holders of something
@@ -22,6 +23,7 @@ final class StuckFinder {
 
   private StuckFinder(Map<String, Client> clients, Thresholds thresholds) {
     this.clients = clients;
+    namesakes = new Namesakes(clients.values());
     this.thresholds = thresholds;
   }
 
@@ -149,6 +151,6 @@ final class StuckFinder {
 
   private String label(String client) {
     Client known = clients.get(client);
-    return known == null ? "client " + client : known.label();
+    return known == null ? "client " + client : namesakes.label(client, known.label());
   }
 }

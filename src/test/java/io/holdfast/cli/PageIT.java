@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
@@ -155,6 +156,25 @@ class PageIT {
     browser.button("End web-2").click();
     one.awaitLine("prices acquire done", 5);
     browser.awaitHeading(CALM);
+  }
+
+  @Test
+  void clientsOfOneNameHaveDifferentButtons() throws Exception {
+    HoldfastProcess one = client("web");
+    HoldfastProcess two = client("web");
+    call(one, "stock acquire");
+    call(two, "prices acquire");
+    one.type("prices acquire");
+    two.type("stock acquire");
+    browser.awaitHeading("deadlock");
+    List<String> buttons = browser.texts(".reasons button");
+    assertThat(buttons).hasSize(2).doesNotHaveDuplicates();
+    Ended top = CommandRun.run(directory, Map.of(), "top", "--once", "--at", ready.getString("bridge"));
+    for (String button : buttons) {
+      String name = button.substring("End".length()).strip();
+      assertThat(browser.text(".reasons")).contains(name + " holds");
+      assertThat(top.out()).anyMatch(row -> row.contains(" lock ") && row.stripTrailing().endsWith(name));
+    }
   }
 
   @Test

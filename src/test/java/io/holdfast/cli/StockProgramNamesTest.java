@@ -7,6 +7,7 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.PythonScript;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
@@ -81,6 +82,30 @@ class StockProgramNamesTest {
       assertThat(run(bridge, "top --once")).contains(names);
     } finally {
       programs.forEach(Process::destroyForcibly);
+      await(vertx.close());
+    }
+  }
+
+  @Test
+  void holdfastsOwnClientHasThemToo() throws Exception {
+    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
+    Path key = Files.writeString(directory.resolve("key"), "the key\n");
+    Path script = Files.writeString(directory.resolve("page.py"), """
+        import os, sys, holdfast
+        with holdfast.Manager(sys.argv[1], b"the key") as manager:
+            manager.named("stock").Lock().acquire()
+            print(os.getpid(), flush=True)
+            sys.stdin.read()
+        """);
+    Vertx vertx = Vertx.vertx();
+    Bridge bridge = await(Host.start(vertx, new HostOptions())
+        .compose(host -> Bridge.start(host, new BridgeOptions(key).setAddress("127.0.0.1", 0))));
+    try (HoldfastProcess program = HoldfastProcess.startCommand(directory, Map.of("PYTHONPATH",
+        Path.of("clients/python").toAbsolutePath().toString()), List.of(PythonScript.newest().get().program()
+        .toString(), script.toString(), "127.0.0.1:" + bridge.port()))) {
+      String pid = program.awaitLine("");
+      assertThat(run(bridge, "who stock")).contains("page.py " + pid);
+    } finally {
       await(vertx.close());
     }
   }

@@ -63,6 +63,14 @@ class StuckFinderTest {
   }
 
   @Test
+  void clientsOfOneNameAreToldApart() {
+    List<Client> clients = Stream.of("a", "b").map(id -> new Client(id, "page.py", "", "", "", "", true, 0, LONG, 0, 0,
+        0)).toList();
+    assertThat(only(stuck(clients, lock("stock", "a", "b"), lock("prices", "b", "a")), Reason.DEADLOCK)).isEqualTo(
+        "Deadlock. page.py (a) holds stock and waits for prices; page.py (b) holds prices and waits for stock.");
+  }
+
+  @Test
   void clientsWithOtherTasksArePerhapsLockedUp() {
     InUse[] objects = {lock("stock", "1", "2"), lock("prices", "2", "1")};
     assertThat(only(stuck(List.of(client("1", false, 6_000), client("2", true, 6_000)), objects),

@@ -1,5 +1,6 @@
 /** The overview as it changes: the host sends one a second. */
 import { viewer } from './host.js';
+import { toldApart } from './names.js';
 
 const SILENCE_MS = 5000; // after that we say that the connection is lost
 const CHECK_MS = 1000;
@@ -23,7 +24,7 @@ export function follow({ onOverview, onTrouble, onSignedOut }) {
     source = new EventSource('api/live');
     source.onmessage = ({ data }) => {
       heard = Date.now();
-      onOverview(JSON.parse(data));
+      onOverview(toldApart(JSON.parse(data)));
     };
     source.addEventListener('problem', ({ data }) => {
       heard = Date.now();

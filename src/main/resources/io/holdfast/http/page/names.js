@@ -19,10 +19,22 @@ export function Name({ text, full = text }) {
 
 export const ObjectName = ({ name }) => html`<${Name} text=${shownName(name)} full=${name} />`;
 
+const everybodyIn = ({ clients, held }) => [...clients, ...held.flatMap(({ who }) => [...who.holders, ...who.waiting])];
+
 /** The names of all clients that an overview mentions, by their ids. */
-export function namesIn({ clients, held }) {
-  const all = [...clients, ...held.flatMap(({ who }) => [...who.holders, ...who.waiting])];
-  return new Map(all.map(({ client, name }) => [client, calledOr(name, client)]));
+export function namesIn(overview) {
+  return new Map(everybodyIn(overview).map(({ client, name }) => [client, calledOr(name, client)]));
+}
+
+/** Adds the id to each name that several clients of a new overview have, as the host does in its sentences. */
+export function toldApart(overview) {
+  const named = everybodyIn(overview).filter(({ client, name }) => client && name);
+  const ids = new Map();
+  named.forEach(({ client, name }) => ids.set(name, (ids.get(name) ?? new Set()).add(client)));
+  for (const one of named.filter(({ name }) => ids.get(name).size > 1)) {
+    one.name = `${one.name} (${one.client})`;
+  }
+  return overview;
 }
 
 const letters = /[\\^$.*+?()[\]{}|/]/g;
