@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,8 @@ public final class UsersReload {
   private final Path file;
   private final String shown;
   private final Users users;
+  private final UsersFile first;
+  private volatile Consumer<UsersFile> watcher = read -> { };
   private volatile Object seen;
   private Vertx vertx; // null until it starts
   private long timer;
@@ -30,7 +34,15 @@ public final class UsersReload {
     this.file = file;
     this.shown = shown;
     seen = stamp(file); // before it is read, so that no change is missed
-    users = new Users(UsersFile.read(file, shown));
+    first = UsersFile.read(file, shown);
+    users = new Users(first);
+  }
+
+  /** Shows the listener the file as it was read first, and from then on each version that comes into force. */
+  @ApiStatus.Internal
+  public void watch(Consumer<UsersFile> listener) {
+    watcher = listener;
+    listener.accept(first);
   }
 
   public Users users() {
@@ -61,8 +73,10 @@ public final class UsersReload {
     }
     seen = now;
     try {
-      users.replace(UsersFile.read(file, shown));
+      UsersFile read = UsersFile.read(file, shown);
+      users.replace(read);
       log.info("{} has changed and is in force: {} users", shown, users.size());
+      watcher.accept(read);
     } catch (BadUsersFile bad) {
       log.error("{} has changed and cannot be used; the users are as before. {}", shown, bad.getMessage());
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ final class ServeInput {
     input.read();
     input.requireTypesOfObjects();
     input.attempt(input::requireDataDirectory);
+    input.watchSpelling(settings::warn);
     input.withoutProblems();
   }
 
@@ -84,6 +86,14 @@ final class ServeInput {
 
   Optional<UsersReload> users() {
     return users;
+  }
+
+  /** Warns of misspelt permissions, now and whenever the file of users has changed. */
+  void watchSpelling(Consumer<String> warn) {
+    users.ifPresent(reload -> {
+      PermissionSpelling spelling = new PermissionSpelling(types(), actors.types());
+      reload.watch(file -> spelling.warnings(file, settings.text(Setting.ACCESS_USERS)).forEach(warn));
+    });
   }
 
   private void attempt(Runnable step) {

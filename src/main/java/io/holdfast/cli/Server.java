@@ -110,6 +110,7 @@ final class Server {
     templates = input.templates();
     cluster = input.cluster();
     users = input.users();
+    input.watchSpelling(line -> LoggerFactory.getLogger(Server.class).warn("{}", line));
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
     cluster.ifPresent(joined -> joined.check(key, Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));

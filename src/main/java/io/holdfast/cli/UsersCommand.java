@@ -7,9 +7,7 @@ import io.holdfast.access.Permission;
 import io.holdfast.access.UserEntry;
 import io.holdfast.access.UserKey;
 import io.holdfast.access.UsersFile;
-import io.holdfast.host.HostOperations;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
@@ -281,24 +279,19 @@ final class UsersCommand implements CliCommand {
       all.replaceAll(each -> !same.test(each) ? each : new Permission(each.objects(), each.types(),
           Stream.concat(each.operations().stream(), operations.stream()).distinct().toList()));
       write(terminal, users.with(user.withPermissions(all)));
-      types.stream().filter(type -> BuiltInTypes.all().stream().noneMatch(known -> known.name().equals(type)))
-          .forEach(type -> note(terminal, "type is called", type));
-      operations.stream().map(Permission::operationOf).filter(operation -> !isKnown(operation))
-          .forEach(operation -> note(terminal, "type has an operation", operation));
+      PermissionSpelling spelling = new PermissionSpelling(BuiltInTypes.all(), List.of());
+      types.stream().filter(type -> !spelling.isType(type))
+          .forEach(type -> note(terminal, "type is called", type, spelling.typeLike(type)));
+      operations.stream().map(Permission::operationOf).filter(name -> !spelling.isOperation(name))
+          .forEach(name -> note(terminal, "type has an operation", name, spelling.operationLike(name, added)));
       return ExitCode.OK;
     }
 
-    private static boolean isKnown(String operation) {
-      return operation.equals(Permission.ALL) || operation.equals(Permission.READS)
-          || ObjectOperations.MODEL.find(operation) != null
-          || TypeModel.of(HostOperations.class).find(operation) != null
-          || BuiltInTypes.all().stream().anyMatch(type -> type.model().find(operation) != null);
-    }
-
     /** Not an error: the name may belong to a class of the user's own, which this command does not know. */
-    private static void note(Terminal terminal, String what, String name) {
-      terminal.say("note: no built-in " + what + " " + UsageException.shown(name) + "; check the spelling unless it "
-          + "belongs to a class of your own");
+    private static void note(Terminal terminal, String what, String name, Optional<String> meant) {
+      terminal.say("note: no built-in " + what + " " + UsageException.shown(name) + "; "
+          + meant.map(right -> "write '" + right + "'").orElse("check the spelling")
+          + " unless it belongs to a class of your own");
     }
   }
 

@@ -101,6 +101,14 @@ class UsersReloadTest {
   }
 
   @Test
+  void aWatcherSeesEachVersion() throws Exception {
+    List<Integer> sizes = new java.util.concurrent.CopyOnWriteArrayList<>();
+    reload.watch(version -> sizes.add(version.users().size()));
+    UsersFile.EMPTY.with(ana).with(bob).write(file);
+    eventually("both versions", () -> sizes.containsAll(List.of(1, 2)));
+  }
+
+  @Test
   void aFileThatCannotBeUsedChangesNothing() throws Exception {
     UsersFile.EMPTY.with(ana.withPermissions(List.of(everything()))).write(file);
     eventually("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);

@@ -7,15 +7,18 @@ import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +96,33 @@ class HandwrittenInputTest {
     Ended ended = CommandRun.run(directory, environment, check);
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.onlyError()).contains("/~/holdfast'", "move the data");
+  }
+
+  private Ended checkPermissions(String permissions) throws Exception {
+    Path users = Files.writeString(directory.resolve("users.json"),
+        "{\"users\": {\"ana\": {\"key\": \"0123456789abcdef\", \"permissions\": [" + permissions + "]}}}");
+    Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-------"));
+    return check("{\"access\": {\"users\": \"users.json\"}}");
+  }
+
+  @Test
+  void misspeltPermissionsAreWarningsWithTheRightSpelling() throws Exception {
+    Ended ended = checkPermissions("""
+        {"objects": ["*"], "types": ["Queue", "JoinableQueue", "dcit", "Employee"],
+         "operations": ["putNowait", "puts"]},
+        {"objects": ["*"], "types": ["queue"], "operations": ["acknowlege", "reads", "*", "create", "call:score"]},
+        {"objects": ["a"], "types": ["Queue"], "operations": ["wait", "notify", "notify_all", "signal"]}
+        """);
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.err()).satisfiesExactly(
+        line -> assertThat(line).contains("users.json: users.ana: ", "type 'Queue'", "write 'queue'"),
+        line -> assertThat(line).contains("write 'joinable_queue'"),
+        line -> assertThat(line).contains("write 'dict'"),
+        line -> assertThat(line).contains("operation 'putNowait'", "write 'put_nowait'"),
+        line -> assertThat(line).contains("write 'acknowledge'"));
+    assertThat(checkPermissions("{\"objects\": [\"*\"], \"operations\": [\"*\"], \"types\": "
+        + new JsonArray(IntStream.range(1, 30).mapToObj(i -> "queue" + "_".repeat(i)).toList()) + "}").err())
+        .hasSize(20);
   }
 
   @Test

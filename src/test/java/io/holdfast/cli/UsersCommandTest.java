@@ -59,7 +59,7 @@ class UsersCommandTest {
         .err()).isEmpty();
     Ended misspelt = users("allow", "ana", "orders/*", "putt", "--type", "quue");
     assertThat(misspelt.code()).isZero();
-    assertThat(String.join("\n", misspelt.err())).contains("note: no built-in type is called 'quue'")
+    assertThat(String.join("\n", misspelt.err())).contains("note: no built-in type is called 'quue'; write 'queue'")
         .contains("note: no built-in type has an operation 'putt'");
   }
 
