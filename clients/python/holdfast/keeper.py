@@ -5,19 +5,26 @@ import sys
 import threading
 import time
 import weakref
-from typing import TYPE_CHECKING, Callable, List, Optional, Tuple
-
-if TYPE_CHECKING:
-    from .sync import Connection
+from typing import Callable, List, Optional, Protocol, Tuple
 
 PAUSE_S = 0.5  # how long a fork waits for the thread
 IDLE_S = 10.0  # how long the thread stays when it has nothing to do
 
 
+class Kept(Protocol):
+    """What the thread needs of its connection."""
+
+    closed: bool
+    tick: float
+
+    def attend(self) -> None:
+        """Does what is due, and may wait for a tick."""
+
+
 class Keeper:
     """Counts why there should be a thread, and starts and ends it."""
 
-    def __init__(self, connection: "Connection") -> None:
+    def __init__(self, connection: Kept) -> None:
         self.connection = weakref.ref(connection)
         self.lock = threading.Lock()
         self.holds = 0  # locks that the program has: the session must not end because nobody looks after it

@@ -22,6 +22,11 @@ def given_key(given: Union[None, bytes, str]) -> bytes:
                          "HOLDFAST_AUTHKEY") from error
 
 
+def key_of(given: Union[None, bytes, str]) -> bytes:
+    """The key that was given, or the one that this machine has for its host."""
+    return trimmed(given_key(given))
+
+
 def trimmed(key: bytes) -> bytes:
     """The host's rule, which worker.py has, too. A byte order mark and white space around a text do not belong to it:
     editors add them. Random bytes may end like white space, so they lose only one line end."""

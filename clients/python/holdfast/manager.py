@@ -6,7 +6,7 @@ from ._operations import HostOperations
 from .actor_names import Key, actor_at
 from .calls import guarded
 from .errors import BadArguments, Denied
-from .keys import given_key, trimmed
+from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .locks import WORKERS, acting_barrier
 from .objects import Objects
 from .options import given as given_options, lifetime
@@ -242,8 +242,3 @@ class Manager(Registry, _Objects):
 
     def __exit__(self, *error: Any) -> None:
         self.shutdown()
-
-
-def key_of(given: Union[None, bytes, str]) -> bytes:
-    """The key that was given, or the one that this machine has for its host."""
-    return trimmed(given_key(given))

@@ -4,10 +4,22 @@ import os
 import sys
 import threading
 import weakref
-from typing import TYPE_CHECKING
+from typing import Protocol
 
-if TYPE_CHECKING:
-    from .sync import Connection
+from .keeper import Keeper
+
+
+class Connection(Protocol):
+    """What a process needs of its connections."""
+
+    keeper: Keeper
+
+    def forked(self) -> None:
+        """This is the child."""
+
+    def close(self) -> None:
+        """Ends the session."""
+
 
 connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
 _ending = 0  # the process that closes them when it ends

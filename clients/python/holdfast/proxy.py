@@ -8,7 +8,9 @@ from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown, came_late
+from .keys import key_of
 from .protocol import INCARNATION, Settings, prefix_of
+from .sync import Connection
 from .values import Opener, Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
@@ -229,7 +231,6 @@ def line_of(settings: Settings) -> Any:
     for line in list(lines):
         if not line.closed and (line.settings.addresses, line.settings.user) == (settings.addresses, settings.user):
             return line
-    from .sync import Connection
     return connected(Connection, settings if settings.key else settings._replace(key=_own_key(settings)))
 
 
@@ -238,7 +239,6 @@ def _own_key(settings: Settings) -> bytes:
     if settings.private:
         from .private import key_of_program
         return key_of_program()
-    from .manager import key_of
     return key_of(None)
 
 

@@ -8,10 +8,7 @@ import datetime
 import io
 import json
 import pickle
-from typing import TYPE_CHECKING, Any, Callable, Dict, Optional, Tuple, Type
-
-if TYPE_CHECKING:
-    from .proxy import Proxy
+from typing import Any, Callable, Dict, Optional, Tuple, Type
 
 PROTOCOL = 4  # which every supported Python reads and writes
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
@@ -125,7 +122,7 @@ class Opener:
     @param proxies: makes the proxy for a reference
     @param instances: whether instances of any class are opened, which runs their code"""
 
-    def __init__(self, proxies: Callable[[Reference], "Proxy"], instances: bool) -> None:
+    def __init__(self, proxies: Callable[[Reference], Any], instances: bool) -> None:
         self.instances = instances
         outer = self
 
