@@ -35,18 +35,26 @@ class Keeper:
         self.alarm: Tuple[socket.socket, ...] = ()  # wakes the thread where it waits for the host
         self.paused = False
 
-    def count(self, holds: int = 0, promises: int = 0) -> None:
-        """Adds to the counts."""
+    def count(self, holds: int = 0, promises: int = 0) -> bool:
+        """Adds to the counts. @return false if the thread is needed, and Python starts none"""
         with self.lock:
             self.holds = max(0, self.holds + holds)
             self.promises = max(0, self.promises + promises)
-            if self.holds + self.promises > 0 and self.thread is None:
-                self.alarm = socket.socketpair()  # here, because a fork may come before the thread has run
-                self.alarm[0].setblocking(False)
-                self.thread = threading.Thread(target=self.run, daemon=True, name="holdfast")
-                self.thread.start()
-        if promises > 0:
-            self.wanted.set()
+            if promises > 0:
+                self.wanted.set()
+            return self.holds + self.promises == 0 or self.thread is not None or self._start()
+
+    def _start(self) -> bool:
+        self.alarm = socket.socketpair()  # here, because a fork may come before the thread has run
+        self.alarm[0].setblocking(False)
+        self.thread = threading.Thread(target=self.run, daemon=True, name="holdfast")
+        try:
+            self.thread.start()
+            return True
+        except RuntimeError:  # the program ends. Its locks stay without the thread, as long as the connection does
+            self.thread = None
+            self.silence()
+            return False
 
     def pause(self) -> None:
         """Ends the thread for a moment, if it is not in the middle of something."""

@@ -1,10 +1,11 @@
 """What becomes of the connections of a process when it forks or ends."""
 import atexit
+import contextlib
 import os
 import sys
 import threading
 import weakref
-from typing import Protocol
+from typing import Any, Callable, List, Protocol
 
 from .keeper import Keeper
 
@@ -22,25 +23,80 @@ class Connection(Protocol):
 
 
 connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
-_ending = 0  # the process that closes them when it ends
+LAST = -1_000  # the priority of a finalizer of multiprocessing that runs after all others
+
+
+class _Ending:
+    """Closes the connections of a process after all its code that may use them: its threads, and its atexit handlers.
+
+    Handlers run in reverse order, so those that were registered earlier run after ours. But Python lets go of the
+    handlers when all have run, and so this object ends last."""
+
+    pid = 0  # the process that has one
+    afterwards: List[Callable[[], None]] = []
+
+    def __init__(self) -> None:
+        self.owner, self.is_due = os.getpid(), False
+
+    def note(self) -> None:
+        """The handler."""
+        self.is_due = True
+
+    def __del__(self) -> None:
+        # a handler that another one has registered is not run
+        if self.owner == os.getpid() and (self.is_due or not threading.main_thread().is_alive()):
+            _close_all()
 
 
 def close_at_exit() -> None:
     """So that a program's locks are free as soon as it ends, and not when its session's lease has run out."""
-    global _ending
-    if _ending == os.getpid():
+    if _Ending.pid == os.getpid():
         return
-    _ending = os.getpid()
-    util = sys.modules.get("multiprocessing.util")
-    if util is not None and sys.modules["multiprocessing.process"].parent_process() is not None:
-        util.Finalize(None, _close_all, exitpriority=0)  # such a process runs nothing else when it ends
-    else:
-        atexit.register(_close_all)
+    _Ending.pid = os.getpid()
+    atexit.register(_Ending().note)
+    util: Any = sys.modules.get("multiprocessing.util")
+    multiprocessing: Any = sys.modules.get("multiprocessing")
+    if util is not None and multiprocessing.parent_process() and multiprocessing.get_start_method(True) != "spawn":
+        finalizer = util.Finalize(None, _close_after_threads, exitpriority=LAST)
+        if util.is_exiting():
+            finalizer()
+
+
+def stop_at_exit(stop: Callable[[], None]) -> None:
+    """Has this called when the connections are closed."""
+    close_at_exit()
+    _Ending.afterwards.append(stop)
+
+
+def forget(stop: Callable[[], None]) -> None:
+    """Takes that back."""
+    if stop in _Ending.afterwards:
+        _Ending.afterwards.remove(stop)
+
+
+def _close_after_threads() -> None:
+    """A forked Process of older Pythons runs no atexit handlers, and its finalizers before its threads have ended."""
+    def others() -> List[threading.Thread]:
+        return [each for each in threading.enumerate()
+                if each.is_alive() and not each.daemon and each is not threading.current_thread()]
+
+    def close() -> None:
+        while others():
+            for each in others():
+                each.join()
+        _close_all()
+    if others() or threading.current_thread() is not threading.main_thread():
+        with contextlib.suppress(RuntimeError):  # the interpreter ends in the usual way, with the handlers
+            threading.Thread(target=close, name="holdfast-ending", daemon=False).start()
+    elif threading.main_thread().is_alive():  # otherwise the handlers are running
+        _close_all()
 
 
 def _close_all() -> None:
     for connection in list(connections):
         connection.close()
+    while _Ending.afterwards:
+        _Ending.afterwards.pop()()
 
 
 def _before_fork() -> None:

@@ -93,7 +93,10 @@ class Connection:
         call = Call(prefix, op, rest, timeout)
         if callback is not None:
             call.claim, call.callback = [None], callback
-            self.keeper.count(promises=1)
+            if not self.keeper.count(promises=1):
+                self.keeper.count(promises=-1)
+                raise RuntimeError("%s did not run: its answer needs a thread, and Python starts no more. Make this "
+                                   "call before the main thread ends" % call)
         try:
             self._start(call)
         except BaseException:
