@@ -152,13 +152,13 @@ class Manager(Registry, _Objects):
         if self._line.closed:
             self._line = Connection(self._line.settings)
         if self._line.settings.private:
-            from .private import PrivateHost
-            self._host = await asyncio.get_running_loop().run_in_executor(None, PrivateHost)
+            from . import aio_private, private
+            self._host = await aio_private.on_thread(private.PrivateHost)
             self._line.at(addresses_of(self._host.bridge), self._host.key)
         try:
             await self._open()
             if self._host is not None and self._office is not None:
-                await asyncio.get_running_loop().run_in_executor(None, self._host.work, None, type(self)._registered)
+                await aio_private.work(self._host, None, type(self)._registered)
             if self._asks_workers:
                 await self._ask_workers()
         except BaseException:
@@ -193,7 +193,8 @@ class Manager(Registry, _Objects):
         await self._line.close()
         if self._host is not None:
             host, self._host = self._host, None
-            await asyncio.get_running_loop().run_in_executor(None, host.stop)
+            from .aio_private import on_thread
+            await on_thread(host.stop)
 
     def __repr__(self) -> str:
         state = ", closed" if self._line.closed else "" if self._line.loop is not None else ", not connected"

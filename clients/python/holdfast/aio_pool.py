@@ -8,6 +8,7 @@ from multiprocessing.pool import mapstar, starmapstar  # type: ignore[attr-defin
 from typing import Any, AsyncIterator, Callable, Coroutine, Deque, Dict, Generator, Iterable, List, Optional, Sequence
 from typing import Set
 
+from . import aio_private
 from .locks import WORKERS
 from .protocol import prefix_of
 from .times import Time, in_seconds
@@ -89,7 +90,7 @@ class Pool:
 
     async def _start(self) -> int:
         if self._host is not None:
-            await asyncio.get_running_loop().run_in_executor(None, self._host.work, self._processes)
+            await aio_private.work(self._host, self._processes)
         offered = await self._line.call(prefix_of(WORKERS), "offered", '"')
         return self._processes or sum(worker["code"] for worker in offered["workers"]) or 1
 

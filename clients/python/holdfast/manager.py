@@ -206,10 +206,9 @@ class Manager(Registry, _Objects):
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> Any:
         """A pool whose tasks run in the workers that are attached to the host. A private host starts its own."""
         from .pool import Pool
-        made = Pool(self._line, processes, initializer, initargs, maxtasksperchild)
         if self._host is not None:
-            self._host.work(processes)
-        return made
+            self._host.work(processes)  # which may fork: before the pool has threads
+        return Pool(self._line, processes, initializer, initargs, maxtasksperchild)
 
     def batch(self, guard: Optional["Watched"] = None) -> Together:
         """Runs calls of several objects together, all or none; see Together. `guard` is a lock that the program holds:

@@ -12,6 +12,7 @@ import holdfast
 import holdfast.aio
 
 from .host import PACKAGES
+from .programs import said_by
 
 PROGRAM = '''
     import dataclasses
@@ -183,6 +184,51 @@ class PrivateTest(unittest.TestCase):
         while runs(int(killed.stdout)):
             self.assertLess(time.monotonic(), until, "the host is still there")
             time.sleep(0.05)
+
+    @unittest.skipUnless(hasattr(os, "fork"), "no fork here")
+    def test_it_outlasts_ctrl_c_and_atexit_and_leaves_no_thread_that_makes_a_fork_unsafe(self) -> None:
+        self.assertEqual("[1] ann 1\n[1]", said_by("""
+            import atexit, multiprocessing, os, signal, threading, time
+            import holdfast
+
+            class Office(holdfast.Manager):
+                pass
+
+            def fork():
+                if os.fork() == 0:
+                    os._exit(0)
+                assert {each.name for each in threading.enumerate()} <= {"MainThread", "holdfast"}
+
+            atexit.register(lambda: print(results))
+            signal.signal(signal.SIGINT, signal.default_int_handler)
+            multiprocessing.set_start_method("fork")
+            Office.register("Text", str)
+            m = Office()
+            results, name = m.list([1]), m.Text("ANN")
+            with m.Pool(1, maxtasksperchild=1) as pool:
+                pool.map(abs, [1, 2], 1)
+            fork()
+            with m.Pool(1) as pool:
+                worker = pool.apply(os.getpid)
+                try:
+                    os.killpg(0, signal.SIGINT)
+                    time.sleep(60)
+                except KeyboardInterrupt:
+                    assert os.getpgid(m._host.process.pid) != os.getpgid(0)
+                    print(results, name.lower(), len({worker, pool.apply(os.getpid)}))"""))
+
+    @unittest.skipUnless(hasattr(os, "fork"), "no fork here")
+    def test_asyncio_leaves_no_thread_either(self) -> None:
+        self.assertEqual("2 1", said_by("""
+            import asyncio, multiprocessing, threading
+            import holdfast.aio
+
+            async def main():
+                async with holdfast.aio.Manager() as m, m.Pool(1) as pool:
+                    print(await pool.apply(abs, (-2,)), threading.active_count())
+
+            multiprocessing.set_start_method("fork")
+            asyncio.run(main())"""))
 
     def test_asyncio(self):
         async def use():
