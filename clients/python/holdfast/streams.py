@@ -1,11 +1,12 @@
 """TCP connections for threads, with and without TLS."""
+import os
 import select
 import socket
 import struct
 import sys
 import threading
 import time
-from typing import Any, Callable, List, Optional, Tuple
+from typing import Any, Callable, Optional, Tuple, Type
 
 QUIET_S = 0.05  # after so long without a word, the host may have gone
 SLOW_S = 0.05  # a write that takes longer reads meanwhile: the host may wait for that
@@ -23,19 +24,32 @@ def readable(made: socket.socket, seconds: float = 0, alarm: Optional[socket.soc
     return made.fileno() in [file for file, _ in poll.poll(seconds * 1000)]
 
 
+def _writable(made: socket.socket, seconds: float) -> bool:
+    if not hasattr(select, "poll"):
+        return bool(select.select([], [made], [], seconds)[1])
+    poll = select.poll()
+    poll.register(made, select.POLLOUT)
+    return bool(poll.poll(seconds * 1000))
+
+
+def stream_of(made: socket.socket, tick: float, is_tls: bool) -> "Plain":
+    """The fastest kind that works. The kernel's own timeouts save a system call each time, but only a socket that blocks
+    in the kernel has them: those of gevent and eventlet never do."""
+    made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    made.settimeout(None)
+    if is_tls or sys.platform == "win32" or not os.get_blocking(made.fileno()):
+        return Polled(made, tick, is_tls)
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, _timeval(tick))
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, _timeval(SLOW_S))
+    return Plain(made)
+
+
 class Plain:
     """A TCP connection. Both operations raise BlockingIOError when they have waited for long."""
 
-    def __init__(self, made: socket.socket, tick: float) -> None:
+    def __init__(self, made: socket.socket) -> None:
         self.socket = made
-        made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-        if sys.platform == "win32":
-            made.settimeout(tick)
-        else:  # the kernel's own timeouts save a system call each time
-            made.settimeout(None)
-            made.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, _timeval(tick))
-            made.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, _timeval(SLOW_S))
         self.recv: Callable[[int], bytes] = made.recv
         self.send: Callable[[Any], int] = made.send
 
@@ -50,34 +64,44 @@ class Plain:
         self.socket.close()
 
 
-class Tls(Plain):
-    """The same, encrypted. Two threads must not use it at one time, so no operation waits while it has the lock."""
+class Polled(Plain):
+    """The same with a socket that never blocks. Two threads must not use an encrypted one at one time, so no operation
+    waits while it has the lock."""
 
-    def __init__(self, made: socket.socket, tick: float) -> None:
-        super().__init__(made, tick)
+    def __init__(self, made: socket.socket, tick: float, is_tls: bool) -> None:
+        super().__init__(made)
         made.settimeout(0)
         self.lock, self.tick = threading.Lock(), tick
         self.recv, self.send = self._recv, self._send
+        self.wants_input: Tuple[Type[OSError], ...] = ()
+        self.wants_room: Tuple[Type[OSError], ...] = ()
+        if is_tls:
+            import ssl
+            self.wants_input, self.wants_room = (ssl.SSLWantReadError,), (ssl.SSLWantWriteError,)
 
     def _recv(self, size: int) -> bytes:
-        return self._tried(self.socket.recv, size, self.tick)  # type: ignore[no-any-return]
+        return self._tried(self.socket.recv, size, self.tick, readable)  # type: ignore[no-any-return]
 
     def _send(self, data: Any) -> int:
-        return self._tried(self.socket.send, data, SLOW_S)  # type: ignore[no-any-return]
+        return self._tried(self.socket.send, data, SLOW_S, _writable)  # type: ignore[no-any-return]
 
-    def _tried(self, operation: Any, argument: Any, seconds: float) -> Any:
-        import ssl
+    def _tried(self, operation: Any, argument: Any, seconds: float, usual: Callable[..., bool]) -> Any:
         until = time.monotonic() + seconds
         while True:
+            ready = usual
             with self.lock:
                 try:
-                    return operation(argument)
-                except ssl.SSLWantReadError:
-                    wait: Tuple[List[Any], List[Any]] = ([self.socket], [])
-                except ssl.SSLWantWriteError:
-                    wait = ([], [self.socket])
+                    result = operation(argument)
+                    if result != 0 or not argument:  # with 0, gevent's TLS says that there is no room
+                        return result
+                except self.wants_input:
+                    ready = readable
+                except self.wants_room:
+                    ready = _writable
+                except (BlockingIOError, socket.timeout):
+                    pass
             left = until - time.monotonic()
-            if left <= 0 or not any(select.select(wait[0], wait[1], [], left)):
+            if left <= 0 or not ready(self.socket, left):
                 raise BlockingIOError
 
 

@@ -18,7 +18,7 @@ from .outages import tell
 from .processes import close_at_exit, connections
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
-from .streams import QUIET_S, Plain, Tls, readable
+from .streams import QUIET_S, Plain, readable, stream_of
 from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
@@ -264,7 +264,7 @@ class Connection:
             if not taken[0]:
                 return False
             while not call.done:
-                self._step()
+                self._step(call.deadline)
                 self._look(call)
                 if until is not None and time.monotonic() > until:
                     break
@@ -310,14 +310,14 @@ class Connection:
                 call.over = True
                 raise type(why)(*why.args)  # one for each thread
 
-    def _step(self) -> None:
+    def _step(self, deadline: Optional[float] = None) -> None:
         """Reads once, or tries to connect. By the thread that has `reading`."""
         if self.told:
             self._tell()
             return
         stream = self.stream
         if stream is None:
-            self._connect()
+            self._connect(deadline)
         elif self.probing and not self.session.pinged:
             self._go_on(stream)
         else:
@@ -420,8 +420,8 @@ class Connection:
             stream.end()
             stream.close()
 
-    def _connect(self) -> None:
-        """Tries one address, after a pause if others have failed."""
+    def _connect(self, deadline: Optional[float] = None) -> None:
+        """Tries one address, after a pause if others have failed. @param deadline: of the call that waits for it"""
         if self.attempts >= len(self.settings.addresses):
             time.sleep(min(LONGEST_PAUSE_S, self.tick, 0.02 * 2 ** (self.attempts - 1)) * random.uniform(0.5, 1))
         if self.closed and not self.leaving:
@@ -438,11 +438,12 @@ class Connection:
         address = self.settings.addresses[self.turn % len(self.settings.addresses)]
         self.turn += 1
         made = None
+        longest = HANDSHAKE_S if deadline is None else min(HANDSHAKE_S, max(self.tick, deadline - time.monotonic()))
         try:
-            made = socket.create_connection(address, CONNECT_S)
+            made = socket.create_connection(address, min(CONNECT_S, longest))
             if self.settings.tls is not None:
                 made = self.settings.tls.wrap_socket(made, server_hostname=address[0])
-            resumed = self._introduce(made)
+            resumed = self._introduce(made, longest)
         except Denied as error:
             self.refusal = error
             if made is not None:
@@ -457,7 +458,7 @@ class Connection:
             if made is not None:
                 made.close()
             raise
-        self._connected((Plain if self.settings.tls is None else Tls)(made, self.tick), resumed)
+        self._connected(stream_of(made, self.tick, self.settings.tls is not None), resumed)
         close_at_exit()
         if not resumed and self.session.begun > 1 and not self.closed:
             tell("%s no longer has the session of this program; what the program held is lost", self.settings)
@@ -466,8 +467,8 @@ class Connection:
         if self.closed and not self.leaving and self.stream is not None:  # meanwhile, by another thread
             self._broken(self.stream)
 
-    def _introduce(self, made: socket.socket) -> bool:
-        made.settimeout(min(HANDSHAKE_S, max(self.settings.patience, self.tick)))
+    def _introduce(self, made: socket.socket, longest: float) -> bool:
+        made.settimeout(min(longest, max(self.settings.patience, self.tick)))
         steps = self.session.handshake()
         frames: Frames = Frames()
         try:

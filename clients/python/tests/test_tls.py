@@ -1,5 +1,6 @@
 """An encrypted connection, for a host that has a certificate."""
 import asyncio
+import contextlib
 import os
 import ssl
 import threading
@@ -35,6 +36,18 @@ class TlsTest(unittest.TestCase):
             for thread in threads:
                 thread.join()
             self.assertEqual(([], 8), (failures, len(entries)))
+
+    @unittest.skipIf(os.name == "nt", "no such limit here")
+    def test_a_process_with_more_open_files_than_select_takes(self) -> None:
+        import resource
+        least, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (max(least, 1_200), most))
+        with contextlib.ExitStack() as files:
+            for _ in range(1_100):
+                files.enter_context(open(os.devnull, "rb"))
+            with holdfast.Manager(HOST, KEY, tls=self.trusting, patience=5) as manager:
+                self.assertFalse(manager.Event().wait(0.05))
+                self.assertEqual(4 << 20, len(manager.list([bytes(4 << 20)])[0]))
 
     def test_asyncio(self):
         async def add():

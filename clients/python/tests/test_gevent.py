@@ -1,0 +1,26 @@
+"""The client in a program whose sockets are those of gevent."""
+import os
+import unittest
+
+from .programs import said_by
+from .scripted_host import KEY, ScriptedHost
+
+PROGRAM = """
+    from gevent import monkey
+    monkey.patch_all()
+    import sys
+    import holdfast
+
+    jobs = holdfast.Manager(("127.0.0.1", int(sys.argv[1])), %r).named("jobs").Queue()
+    try:
+        holdfast.within(jobs, 0.1).put(bytes(int(sys.argv[2])))
+    except holdfast.Unknown as error:
+        print(error)""" % KEY
+
+
+@unittest.skipUnless("gevent" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""), "gevent is not installed for this run")
+class GeventTest(unittest.TestCase):
+    def test_a_deadline_holds_though_the_host_does_not_answer(self) -> None:
+        with ScriptedHost() as host:
+            self.assertIn("was not answered before its deadline", said_by(PROGRAM, host.address[1], 8 << 20))
+            self.assertEqual(8 << 20, len(host.next("put").args[0]))
