@@ -20,7 +20,7 @@ class Watched:
         self._session = lock._line.session.id
         self._how: Optional[str] = None
         self._told: List[Callable[[str], None]] = []
-        self._watched = threading.Lock()
+        self._watched = threading.RLock()  # a signal handler may interrupt the thread that has it
         self._is_watched = False
         self._measure(hold, asked)
 

@@ -5,7 +5,7 @@ import sys
 import threading
 import time
 import weakref
-from typing import Callable, List, Optional, Protocol, Tuple
+from typing import Any, Callable, List, Optional, Protocol, Tuple
 
 PAUSE_S = 0.5  # how long a fork waits for the thread
 IDLE_S = 10.0  # how long the thread stays when it has nothing to do
@@ -26,7 +26,7 @@ class Keeper:
 
     def __init__(self, connection: Kept) -> None:
         self.connection = weakref.ref(connection)
-        self.lock = threading.Lock()
+        self.lock: Any = threading.RLock()  # a signal handler may interrupt the thread that has it
         self.holds = 0  # locks that the program has: the session must not end because nobody looks after it
         self.promises = 0  # calls with a callback: their answers must be read
         self.on_tick: List[Callable[[], None]] = []  # called about once a second

@@ -362,6 +362,11 @@ class Session:
         """The program takes no more answers."""
         self.over, self.last_floor = True, min((*self.pending, *self.kept, self.last + 1))
 
+    def take_over(self, ended: "Session") -> None:
+        """This one will say the goodbye of that one."""
+        self.id, self.secret, self.last = ended.id, ended.secret, ended.last_floor - 1
+        self.unheard.extend(ended.unheard)
+
     def unheard_again(self) -> bytes:
         """The confirmations that may have been lost with the last connection."""
         return b"".join(received(number) for number, _ in list(self.unheard))

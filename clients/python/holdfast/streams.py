@@ -48,6 +48,8 @@ def stream_of(made: socket.socket, tick: float, is_tls: bool) -> "Plain":
 class Plain:
     """A TCP connection. Both operations raise BlockingIOError when they have waited for long."""
 
+    waits = True  # whether recv() has taken nothing yet, if it has not returned
+
     def __init__(self, made: socket.socket) -> None:
         self.socket = made
         self.recv: Callable[[int], bytes] = made.recv
@@ -68,6 +70,8 @@ class Polled(Plain):
     """The same with a socket that never blocks. Two threads must not use an encrypted one at one time, so no operation
     waits while it has the lock."""
 
+    waits = False
+
     def __init__(self, made: socket.socket, tick: float, is_tls: bool) -> None:
         super().__init__(made)
         made.settimeout(0)
@@ -80,7 +84,15 @@ class Polled(Plain):
             self.wants_input, self.wants_room = (ssl.SSLWantReadError,), (ssl.SSLWantWriteError,)
 
     def _recv(self, size: int) -> bytes:
-        return self._tried(self.socket.recv, size, self.tick, readable)  # type: ignore[no-any-return]
+        self.waits = False
+        return self._tried(self.socket.recv, size, self.tick, self._await_input)  # type: ignore[no-any-return]
+
+    def _await_input(self, made: socket.socket, seconds: float) -> bool:
+        self.waits = True
+        try:
+            return readable(made, seconds)
+        finally:
+            self.waits = False
 
     def _send(self, data: Any) -> int:
         return self._tried(self.socket.send, data, SLOW_S, _writable)  # type: ignore[no-any-return]
@@ -95,7 +107,7 @@ class Polled(Plain):
                     if result != 0 or not argument:  # with 0, gevent's TLS says that there is no room
                         return result
                 except self.wants_input:
-                    ready = readable
+                    ready = readable if usual is _writable else usual
                 except self.wants_room:
                     ready = _writable
                 except (BlockingIOError, socket.timeout):

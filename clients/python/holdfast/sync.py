@@ -22,6 +22,8 @@ from .streams import QUIET_S, Plain, readable, stream_of
 from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
+ONE_READ = (READ_BYTES,)
+TELLING: List[bytes] = []  # as Connection.pause: a callback runs
 CONNECT_S = 5.0
 LONGEST_PAUSE_S = 1.0  # between two attempts to reach a host
 LASTS_S = 2.0  # after so long, an outage is worth a line in the program's log
@@ -46,8 +48,11 @@ class Connection:
         self.session = Session(self.settings, self.opener)
         self.frames = Frames()
         self.stream: Optional[Plain] = None
-        self.sending = threading.Lock()  # guards the session's numbers, and what is written
+        self.sending: Any = threading.RLock()  # guards the session's numbers, and what is written
         self.reading: Any = threading.RLock()  # who has it reads for all
+        # Not None while the thread that reads is between two frames: in a callback, or in recv(), which fills the list
+        self.pause: Optional[List[bytes]] = None
+        self.spare: Optional[Connection] = None  # for calls that interrupt another one
         self.waiting: Deque[Call] = deque()  # of those who would read next
         self.dropped: Deque[Tuple[int, str]] = deque()  # objects whose last proxy has gone
         self.orphans: Deque[Orphan] = deque()  # what threads held when they ended
@@ -79,6 +84,8 @@ class Connection:
 
     def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None, life: int = 0) -> Any:
         """Calls an operation and waits for its result."""
+        if self._is_interrupted():
+            return self._spare_for(rest).call(prefix, op, rest, timeout, life)
         call = Call(prefix, op, rest, timeout, life)
         try:
             self._start(call)
@@ -90,6 +97,7 @@ class Connection:
     def start(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None,
               callback: Optional[Callable[[Call], None]] = None) -> Call:
         """Sends a call, or leaves it to the thread that connects again."""
+        self._refuse_if_interrupted()
         call = Call(prefix, op, rest, timeout)
         if callback is not None:
             call.claim, call.callback = [None], callback
@@ -154,6 +162,7 @@ class Connection:
 
     def start_all(self, calls: List[Call]) -> None:
         """Sends several calls at once."""
+        self._refuse_if_interrupted()
         if self.closed:
             raise Unavailable("this manager is closed")
         while calls and len(self.session.pending) + len(calls) >= self.session.most_calls - 8:
@@ -210,6 +219,7 @@ class Connection:
 
     def result(self, call: Call) -> Any:
         """Waits for the result of a call that was started."""
+        self._refuse_if_interrupted()
         try:
             return self._result(call)
         except BaseException:
@@ -242,6 +252,37 @@ class Connection:
                 self.keeper.count(promises=1)  # until there is a connection
                 self.owing = True
 
+    # ---------------------------------------------------------------- calls within calls
+
+    def _is_interrupted(self) -> bool:
+        """Whether this thread is in the middle of a frame. Then the caller is a signal handler, a finalizer or a handler
+        of the log, and the connection cannot go on before it has returned."""
+        if self.sending._is_owned() or self.keeper.lock._is_owned():
+            return True
+        if not self.reading._is_owned() or self.pause is TELLING:
+            return False
+        return self.pause != [] or self.stream is None or not self.stream.waits
+
+    def _refuse_if_interrupted(self) -> None:
+        if self._is_interrupted():
+            raise RuntimeError("this call did not run: a signal handler or finalizer has interrupted another call of "
+                               "the manager. There, use no lock, pipeline or pool; set an Event, and act on it outside")
+
+    def _spare_for(self, rest: str) -> "Connection":
+        """Another connection. It has a session of its own, so it is of no use for locks."""
+        if self.closed:
+            raise Unavailable("this manager is closed")
+        if ',"holder":' in rest:
+            self._refuse_if_interrupted()
+        if self.spare is None:
+            self.spare = Connection(self.settings._replace(idle=None), self.opener)
+        return self.spare
+
+    def _end_pause(self, pause: Optional[List[bytes]]) -> None:
+        """A signal handler has read in place of its thread, perhaps the answer for which that goes on to wait."""
+        if pause is not TELLING and not self.session.pinged:
+            self._ping_now()
+
     # ---------------------------------------------------------------- who reads
 
     def _wait(self, call: Call, until: Optional[float]) -> None:
@@ -259,18 +300,23 @@ class Connection:
     def _read_for(self, call: Call, until: Optional[float]) -> bool:
         """Reads for all threads until this call is answered. @return false if another thread reads"""
         taken: List[bool] = []
+        pause = None
         try:
             taken.extend(map(self.reading.acquire, AT_ONCE))  # as _take does
             if not taken[0]:
                 return False
+            pause, self.pause = self.pause, None
             while not call.done:
                 self._step(call.deadline)
                 self._look(call)
                 if until is not None and time.monotonic() > until:
                     break
+            if pause is not None:
+                self._end_pause(pause)
             return True
         finally:
             if True in taken:
+                self.pause = pause
                 self.reading.release()
                 if self.waiting:
                     self._next()
@@ -278,13 +324,18 @@ class Connection:
     def _while_reading(self, work: Callable[[], None], timeout: float = 0) -> bool:
         """Does this as the thread that reads. @return false if another thread does not make room for it in time"""
         taken: List[bool] = []
+        pause = None
         try:
             if not _take(self.reading, taken, timeout):
                 return False
+            pause, self.pause = self.pause, None
             work()
+            if pause is not None:
+                self._end_pause(pause)
             return True
         finally:
             if True in taken:
+                self.pause = pause
                 self.reading.release()
                 if self.waiting:
                     self._next()
@@ -328,20 +379,30 @@ class Connection:
     def _tell(self) -> None:
         while self.told:
             try:
-                self.told.popleft()()
+                told = self.told.popleft()
+                self.pause = TELLING
+                told()
             except Exception:  # a callback's own; the thread is needed by others
                 sys.excepthook(*sys.exc_info())
+            finally:
+                self.pause = None
 
     def _read(self, stream: Plain) -> None:
         whole = False  # what was received and not handled is lost, for example by a KeyboardInterrupt
         try:
+            got: List[bytes] = []
             try:
-                data = stream.recv(READ_BYTES)
+                self.pause = got
+                got.extend(map(stream.recv, ONE_READ))  # in one step: no signal handler runs between the two
             except (BlockingIOError, TimeoutError, socket.timeout):
+                self.pause = None
                 whole = self._quiet()
                 return
             except OSError:
                 return
+            finally:
+                self.pause = None
+            data = got[0]
             if data:
                 self.heard = time.monotonic()
                 for frame in self.frames.feed(data):
@@ -380,11 +441,19 @@ class Connection:
         return time.monotonic() - max(self.heard, self.session.pinged) < self._silence()
 
     def _ping(self) -> None:
-        if self.session.should_ping(self._silence()) and not self.sending.locked():
-            with self.sending:
-                if self.stream is not None:
-                    self.session.pinged = time.monotonic()
-                    self._send(self.stream, PING)
+        if self.session.should_ping(self._silence()):
+            self._ping_now()
+
+    def _ping_now(self) -> None:
+        """Unless something else is being sent."""
+        taken: List[bool] = []
+        try:
+            if not self.sending._is_owned() and _take(self.sending, taken) and self.stream is not None:
+                self.session.pinged = time.monotonic()
+                self._send(self.stream, PING)
+        finally:
+            if True in taken:
+                self.sending.release()
 
     def _silence(self) -> float:
         """After so long without a sign of life the connection is given up."""
@@ -555,6 +624,10 @@ class Connection:
     def cancel(self, call: Call) -> None:
         """Asks the host to cancel a call. The call itself says whether that was in time."""
         call.abandoned = True  # if there is no connection now, the next one hears of it
+        if self._is_interrupted():
+            if self.stream is not None:
+                self.stream.end()
+            return
         with self.sending:
             if self.stream is not None and not call.done:
                 self._send(self.stream, cancel(call))
@@ -593,6 +666,7 @@ class Connection:
         """Gives back a lock. If the host does not answer, that goes on in the background.
 
         @raises NotOwner: when the program had lost it before"""
+        self._refuse_if_interrupted()
         session, call = self.session, Call(prefix, op, rest, None, life)
         call.errand = True
         ident, late = session.id, session.id is None or session.may_have_ended()
@@ -677,12 +751,18 @@ class Connection:
         if self.closed:
             return
         self.closed = True
-        with self.sending:
+        if self.spare is not None:
+            self.spare.close()
+        interrupted = self._is_interrupted()
+        with contextlib.nullcontext() if interrupted else self.sending:
             self.session.end()
         for call in self.session.unanswered():
             self.session.settle(call)
             call.error = (Unknown if call.sent else Unavailable)("%s: this manager was closed" % call)
             self._answered(call)
+        if interrupted:
+            self._leave_elsewhere()
+            return
         until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
 
         def leave() -> None:
@@ -696,6 +776,14 @@ class Connection:
         stream = self.stream
         if stream is not None:
             self._broken(stream)
+
+    def _leave_elsewhere(self) -> None:
+        """Has another connection take over the session, and end it."""
+        other = Connection(self.settings._replace(idle=None), self.opener)
+        other.session.take_over(self.session)
+        other.close()
+        if self.stream is not None:
+            self.stream.end()
 
     def _leave(self, until: float) -> None:
         """Says goodbye, if necessary on a new connection: the host may not have heard it on the last one."""

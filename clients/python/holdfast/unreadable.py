@@ -96,7 +96,7 @@ class Unopened:
 
     def __init__(self, opener: Opener) -> None:
         self._opener = opener
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()  # a signal handler may interrupt the thread that has it
         self._latest: Deque[Tuple[Tuple[str, int], Tuple[Any, ...]]] = deque(maxlen=MOST_REMEMBERED)
 
     def despite(self, call: Any, error: Exception) -> Any:
