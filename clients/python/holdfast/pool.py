@@ -5,14 +5,16 @@ import os
 import queue
 import threading
 from multiprocessing import pool
-from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple, TypeVar, cast
+from typing import Any, Callable, Dict, Iterable, List, Optional, Sized, Tuple, TypeVar, cast
 
 from .locks import WORKERS
+from .paced import Ordered, Unordered
 from .protocol import Call, prefix_of
 from .times import in_seconds
 from .values import encoded
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
+MOST_AHEAD = 1_000  # tasks of an imap whose results the program has not taken
 
 
 class _Place:
@@ -62,8 +64,6 @@ class Pool(pool.ThreadPool):
     apply_async = _with_times(pool.Pool.apply_async)
     map_async = _with_times(pool.Pool.map_async)
     starmap_async = _with_times(pool.Pool.starmap_async)
-    imap = _with_times(pool.Pool.imap)
-    imap_unordered = _with_times(pool.Pool.imap_unordered)
 
     def __init__(self, line: Any, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
                  initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> None:
@@ -80,6 +80,39 @@ class Pool(pool.ThreadPool):
             processes = sum(worker["code"] for worker in offered["workers"]) or os.cpu_count() or 1
         pool.Pool.__init__(self, processes)
         worker.note_pool(self)
+
+    @_with_times
+    def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1) -> Any:
+        """The results in the order of the items. Of a generator it takes a limited number ahead of them."""
+        if isinstance(iterable, Sized):
+            return super().imap(func, iterable, chunksize)
+        return self._paced(Ordered, func, iterable, chunksize)
+
+    @_with_times
+    def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1) -> Any:
+        """The same, as the results come."""
+        if isinstance(iterable, Sized):
+            return super().imap_unordered(func, iterable, chunksize)
+        return self._paced(Unordered, func, iterable, chunksize)
+
+    def _paced(self: Any, kind: Any, func: Any, iterable: Iterable[Any], chunksize: int) -> Any:
+        self._check_running()
+        if chunksize < 1:
+            raise ValueError("Chunksize must be 1+, not %r" % chunksize)
+        if chunksize > 1:
+            func, iterable = pool.mapstar, self._get_tasks(func, iterable, chunksize)  # type: ignore[attr-defined]
+        results = kind(self)
+        results.begin(self._taskqueue, self._guarded_task_generation(results._job, func, iterable),
+                      max(MOST_AHEAD, 2 * self._processes))
+        return results if chunksize == 1 else (item for chunk in results for item in chunk)
+
+    def join(self) -> None:
+        """Waits for all tasks, also for those of an imap whose results nobody has taken."""
+        if self._state == pool.CLOSE:
+            for results in list(self._cache.values()):  # type: ignore[attr-defined]
+                if isinstance(results, (Ordered, Unordered)):
+                    results.finish()
+        super().join()
 
     def _has_tasks(self) -> bool:
         return bool(self._cache) and not self._over.is_set()  # type: ignore[attr-defined]

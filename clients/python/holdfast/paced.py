@@ -1,0 +1,61 @@
+"""The results of imap for an iterable of unknown length. The library would take all items of an endless one."""
+import itertools
+import sys
+from multiprocessing import pool
+from typing import Any, Iterator, Optional
+
+from .times import Time, in_seconds
+
+
+class _Paced:
+    """Gives the pool's thread tasks as the program takes results. That thread never waits, because it also sends the
+    pool's other tasks."""
+
+    # of the library's classes
+    _cond: Any
+    _index: int
+    _items: Any
+    _set_length: Any
+
+    def begin(self, queue: Any, tasks: Iterator[Any], ahead: int) -> None:
+        """@param queue: where the pool's thread takes iterables of tasks
+        @param ahead: how many tasks there may be whose results the program does not have"""
+        self._queue, self._tasks, self._ahead = queue, tasks, ahead
+        self._allowed = self._taken = 0
+        self._has_ended = False
+        self._allow(ahead)
+
+    def finish(self) -> None:
+        """Lets all tasks run."""
+        self._allow(sys.maxsize)
+
+    def _allow(self, count: int) -> None:
+        with self._cond:
+            if count > self._allowed and not self._has_ended:
+                self._queue.put((self._up_to(count), None))
+                self._allowed = count
+
+    def _up_to(self, count: int) -> Iterator[Any]:
+        for task in itertools.islice(self._tasks, count - self._taken):
+            self._taken += 1
+            yield task
+        if self._taken < count and not self._has_ended:
+            self._has_ended = True
+            self._set_length(self._taken)
+
+    def next(self, timeout: Optional[Time] = None) -> Any:
+        """The next result."""
+        with self._cond:
+            had = self._index - len(self._items)
+        self._allow(had + self._ahead)
+        return super().next(in_seconds(timeout))  # type: ignore[misc]
+
+    __next__ = next
+
+
+class Ordered(_Paced, pool.IMapIterator):  # type: ignore[type-arg]
+    """Of imap."""
+
+
+class Unordered(_Paced, pool.IMapUnorderedIterator):  # type: ignore[type-arg]
+    """Of imap_unordered."""
