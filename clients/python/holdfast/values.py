@@ -4,11 +4,15 @@ To read an ordinary pickle is to run it. So the host reads pickles without calli
 classes that hold plain data, unless the program asked for `instances`."""
 import base64
 import binascii
+import builtins
 import datetime
 import io
 import json
 import pickle
+import sys
 from typing import Any, Callable, Dict, Optional, Tuple, Type
+
+from . import numpy_values
 
 PROTOCOL = 4  # which every supported Python reads and writes
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
@@ -17,25 +21,45 @@ _text: Callable[[str], str] = json.encoder.encode_basestring_ascii  # in C, wher
 
 # Classes that only carry data: to make an instance, or to set its attributes, does nothing else.
 _DATA: Dict[str, Tuple[str, ...]] = {
+    "argparse": ("Namespace",),
     "array": ("array", "_array_reconstructor"),
     "builtins": ("set", "frozenset", "bytearray", "complex", "range", "slice", "list", "dict", "tuple", "int", "float",
-                 "str", "bytes", "bool", "ArithmeticError", "AssertionError", "AttributeError", "BaseException",
-                 "BufferError", "EOFError", "Exception", "FileExistsError", "FileNotFoundError", "IndexError",
-                 "InterruptedError", "KeyError", "LookupError", "MemoryError", "NotImplementedError", "OSError",
-                 "OverflowError", "PermissionError", "RuntimeError", "StopIteration", "TimeoutError", "TypeError",
-                 "UnicodeDecodeError", "UnicodeEncodeError", "ValueError", "ZeroDivisionError"),
+                 "str", "bytes", "bool", "Ellipsis", "NotImplemented", "BaseException",
+                 *(name for name, each in vars(builtins).items() if isinstance(each, type)
+                   and issubclass(each, Exception) and each.__module__ == "builtins")),
     "collections": ("OrderedDict", "deque", "Counter", "defaultdict"),
     "datetime": ("datetime", "date", "time", "timedelta", "timezone"),
-    "decimal": ("Decimal",),
+    "decimal": ("Decimal", "DecimalTuple"),
     "fractions": ("Fraction",),
     "ipaddress": ("IPv4Address", "IPv4Interface", "IPv4Network", "IPv6Address", "IPv6Interface", "IPv6Network"),
     "logging": ("LogRecord",),
-    "pathlib": ("PosixPath", "PurePosixPath", "PureWindowsPath"),
-    "pathlib._local": ("PosixPath", "PurePosixPath", "PureWindowsPath"),
+    "os": ("stat_result", "terminal_size"),
+    "pathlib": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
+    "pathlib._local": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
     "time": ("struct_time",),
     "types": ("SimpleNamespace",),
+    "urllib.parse": ("DefragResult", "ParseResult", "SplitResult"),
     "uuid": ("UUID", "SafeUUID"),
+    "zoneinfo": ("ZoneInfo",),  # which reads only the system's files of time zones
 }
+
+
+def _attribute(owner: Any, name: str) -> Any:
+    """Stands for getattr, with which the pickle of a time zone finds the method that makes it."""
+    if name == "_unpickle" and owner is getattr(sys.modules.get("zoneinfo"), "ZoneInfo", _attribute):
+        return owner._unpickle
+    raise _refusal("builtins", "getattr")
+
+
+def _refusal(module: str, name: str) -> pickle.UnpicklingError:
+    return pickle.UnpicklingError(
+        "the value has an instance of %s.%s, which is not plain data. To open it, which runs code of that "
+        "class, use Manager(…, instances=True); do so only if you trust everybody who has the host's key"
+        % (module, name))
+
+
+class _HasNumpy(Exception):
+    """The pickle needs the slower reader."""
 
 
 class Reference:
@@ -139,10 +163,9 @@ class Opener:
                     return proxy
                 if outer.instances or name in _DATA.get(module, ()):
                     return super().find_class(module, name)
-                raise pickle.UnpicklingError(
-                    "the value has an instance of %s.%s, which is not plain data. To open it, which runs code of that "
-                    "class, use Manager(…, instances=True); do so only if you trust everybody who has the host's key"
-                    % (module, name))
+                if (module, name) == ("builtins", "getattr"):
+                    return _attribute
+                raise _HasNumpy if numpy_values.is_of_numpy(module, name) else _refusal(module, name)
 
         class PartReader(Reader):
             def persistent_load(self, origin: str) -> Any:
@@ -155,11 +178,26 @@ class Opener:
         return self.loads(binascii.a2b_base64(text))
 
     def loads(self, data: bytes) -> Any:
-        return self._reader(io.BytesIO(data)).load()
+        try:
+            return self._reader(io.BytesIO(data)).load()
+        except _HasNumpy:
+            pass
+        return self._with_numpy(data).load()
 
     def loads_part(self, data: bytes) -> Any:
         """The same for a pickle of `unreadable`, whose persistent ids name the classes."""
-        return self._part_reader(io.BytesIO(data)).load()
+        try:
+            return self._part_reader(io.BytesIO(data)).load()
+        except _HasNumpy:
+            reader = self._with_numpy(data)
+        reader.persistent_load = lambda origin: reader.find_class(*origin.split(" ", 1))
+        return reader.load()
+
+    def _with_numpy(self, data: bytes) -> Any:
+        try:
+            return numpy_values.Reader(io.BytesIO(data), self._reader(io.BytesIO()).find_class)
+        except ImportError as error:
+            raise pickle.UnpicklingError("the value is of numpy, which this program lacks; install numpy") from error
 
     def instance(self, value: Any) -> Optional[BaseException]:
         """The exception itself, which an error may have as {"$bytes": …}. None if it may or can not be opened."""

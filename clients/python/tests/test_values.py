@@ -1,4 +1,5 @@
 """What the client opens without being told to trust anybody."""
+import argparse
 import array
 import datetime
 import decimal
@@ -11,6 +12,8 @@ import pickle
 import time
 import types
 import unittest
+import urllib.parse
+import zoneinfo
 
 import holdfast
 from holdfast.values import Opener
@@ -36,6 +39,21 @@ class OpenerTest(unittest.TestCase):
                 self.assertEqual(value, self.opened(value))
         error = self.opened(FileNotFoundError(2, "no such file", "a"))
         self.assertEqual((FileNotFoundError, "a"), (type(error), error.filename))
+
+    def test_more_of_them_through_a_queue(self) -> None:
+        berlin = datetime.datetime(2024, 10, 27, 2, 30, fold=1, tzinfo=zoneinfo.ZoneInfo("Europe/Berlin"))
+        with holdfast.Manager(HOST, KEY) as manager:
+            jobs = manager.Queue()
+            for value in (berlin, berlin.tzinfo, ..., argparse.Namespace(a=1), urllib.parse.urlsplit("a://b/c"),
+                          os.stat("."), ConnectionResetError(1, "a"), decimal.Decimal("1.5").as_tuple()):
+                with self.subTest(type(value)):
+                    jobs.put(value)
+                    self.assertEqual(repr(value), repr(jobs.get()))
+
+    def test_getattr_finds_nothing_else(self) -> None:
+        for value in zoneinfo.ZoneInfo.clear_cache, datetime.datetime.now, "text".format:
+            with self.subTest(value), self.assertRaisesRegex(pickle.UnpicklingError, "builtins.getattr"):
+                self.opened(value)
 
     def test_a_listener_gets_log_records_from_a_queue(self):
         with holdfast.Manager(HOST, KEY) as manager:

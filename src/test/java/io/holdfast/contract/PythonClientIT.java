@@ -9,9 +9,12 @@ import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The tests of the Python client, {@code clients/python/tests}, against a host and a network that breaks connections.
@@ -62,6 +65,27 @@ class PythonClientIT extends ContractHost {
         .last().asString().startsWith("Success");
     PythonScript.unittest(mypy.python(), Map.of("HOLDFAST_TEST_MYPY", mypy.folder().toString()), SECONDS,
         "tests.test_types");
+  }
+
+  @LongTest
+  @ParameterizedTest
+  @ValueSource(strings = {"gevent", "numpy"})
+  void itWorksWith(String name) throws IOException {
+    PythonPackage other = PythonPackage.install(name);
+    Map<String, String> environment = new HashMap<>(environment(0));
+    environment.put("HOLDFAST_TEST_PACKAGES", other.folder().toString());
+    PythonScript.unittest(other.python(), environment, SECONDS, "tests.test_" + name);
+  }
+
+  /** Until 3.12.4, a process ran its finalizers before its threads had ended. Early 3.12 starts no thread by then. */
+  @LongTest
+  @Test
+  void aSessionEndsLastInOlderPythonsToo() throws IOException {
+    for (PythonScript.Interpreter python : pythons()) {
+      if (python.minor() == 12 || python.minor() == OLDEST) {
+        PythonScript.unittest(python, Map.of(), SECONDS, "tests.test_endings");
+      }
+    }
   }
 
   /** Without the tests that say the same on each version. */

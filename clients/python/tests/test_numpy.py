@@ -1,0 +1,69 @@
+"""Values of numpy are opened without being told to trust anybody."""
+import importlib.util
+import pickle
+import unittest
+from typing import Any, List
+
+import holdfast
+from holdfast.values import Opener
+
+from .host import HOST, KEY
+
+if importlib.util.find_spec("numpy"):
+    import numpy as np
+
+
+def values() -> List[Any]:
+    point = np.dtype([(("title", "x"), "f4"), ("tag", "U2"), ("pair", "i2", (2,))], align=True)
+    grid = np.arange(24.0).reshape(2, 3, 4)
+    return [np.mean([1, 2]), np.bool_(True), np.str_(""), np.str_("ü"), np.bytes_(b""), np.complex64(1j), np.uint8(7),
+            np.datetime64("2024-02-29T12", "h"), np.timedelta64(3, "10ms"), np.dtype(">i4"), np.zeros(1, point)[0],
+            grid, grid.T, grid.transpose(1, 0, 2), grid[::2], np.array(5), np.empty((0, 2)), np.arange(3, dtype=">i2"),
+            np.zeros(2, point), np.array([1, "a", None, np.int8(2)], object), np.zeros(1, [("a", "O"), ("b", "i1")]),
+            np.array(["2024-01-01"], "M8[D]"), {"a": [np.float32(1), np.float32(2)], "b": (grid, grid)}]
+
+
+class Written:
+    """Is pickled as the test says."""
+
+    def __init__(self, *parts: Any) -> None:
+        self.parts = parts
+
+    def __reduce__(self) -> Any:
+        return self.parts
+
+
+def opened(value: Any, protocol: int = 4) -> Any:
+    return Opener(lambda at: at, False).loads(pickle.dumps(value, protocol))
+
+
+@unittest.skipUnless(importlib.util.find_spec("numpy"), "numpy is not installed")
+class NumpyTest(unittest.TestCase):
+    def test_they_come_back_as_they_were(self) -> None:
+        for value in values():
+            for protocol in 3, 4, 5:
+                with self.subTest(repr(value), protocol=protocol):
+                    self.assertEqual(repr(pickle.loads(pickle.dumps(value, protocol))), repr(opened(value, protocol)))
+
+    def test_through_a_queue_also_beside_an_item_that_cannot_be_opened(self) -> None:
+        with holdfast.Manager(HOST, KEY) as manager:
+            jobs = manager.Queue()
+            for value in values():
+                jobs.put(value)
+                self.assertEqual(repr(pickle.loads(pickle.dumps(value, 4))), repr(jobs.get()))
+            jobs.put(np.arange(3))
+            jobs.put(opened)
+            array, function = jobs.peek_many(2)
+            self.assertEqual(([0, 1, 2], holdfast.Unreadable), (array.tolist(), type(function)))
+
+    def test_bytes_never_become_objects_and_lengths_are_checked(self) -> None:
+        make, arguments, _ = np.zeros(1).__reduce__()
+        scalar, objects = np.int8(1).__reduce__()[0], np.dtype("O")
+        disguised = Written(np.dtype, ("O8", False, True), objects.__reduce__()[2][:-1] + (0,))
+        for number, value in enumerate((
+                Written(np.ndarray, ((1,), objects, bytes(8))), Written(scalar, (objects, bytes(8))),
+                Written(make, arguments, (1, (1,), disguised, False, bytes(8))),
+                Written(make, arguments, (1, (9,), objects, False, [1])),
+                Written(make, arguments, (1, (1 << 40,), np.dtype("f8"), False, b"")), np.load)):
+            with self.subTest(number), self.assertRaises(pickle.UnpicklingError):
+                opened(value)
