@@ -1,5 +1,6 @@
 'use strict';
 // Values as the bridge writes them: docs/bridge-protocol.md, "Values".
+const { types } = require('node:util');
 
 const DEEPEST = 100;
 
@@ -88,31 +89,102 @@ function encode(value, depth = 1) {
 function number(value) {
   if (Number.isInteger(value)) {
     if (Object.is(value, -0)) return '-0.0';
-    return Number.isSafeInteger(value) ? String(value) : `{"$int":"${BigInt(value)}"}`;
+    if (Number.isSafeInteger(value)) return String(value);
+    return Math.abs(value) <= 2 ** 63 ? `{"$int":"${BigInt(value)}"}` : value.toExponential(); // 1e300 is no bigint
   }
   if (Number.isFinite(value)) return String(value);
   return `{"$float":"${Number.isNaN(value) ? 'nan' : value > 0 ? 'inf' : '-inf'}"}`;
 }
 
 function time(date) {
+  if (Number.isNaN(date.getTime())) throw new TypeError('an invalid Date is no value');
   if (date instanceof WrittenDate && Date.parse(date.text) === date.getTime()) return date.text; // it was not changed
   return date.toISOString().replace('Z', '+00:00');
 }
 
-function object(value, depth) {
-  if (depth > DEEPEST) throw new TypeError(`it contains itself, or is nested more than ${DEEPEST} deep`);
-  const list = (items) => `[${Array.from(items, (item) => encode(item, depth + 1)).join()}]`;
-  if (Array.isArray(value)) return value instanceof Tuple ? `{"$tuple":${list(value)}}` : list(value);
-  if (value instanceof Uint8Array) return `{"$bytes":"${Buffer.from(value).toString('base64')}"}`;
-  if (value instanceof Date) return `{"$datetime":"${time(value)}"}`;
-  if (value instanceof Set) return `{"${value instanceof FrozenSet ? '$frozenset' : '$set'}":${list(value)}}`;
-  if (value instanceof Map) return `{"$dict":[${Array.from(value, list).join()}]}`;
+/**
+ * Throws if the host would take two of these for the same, and keep one. It compares them as Python does.
+ *
+ * @param {Iterable<unknown>} keys of a Map or Set
+ * @param {number} depth
+ */
+function requireDistinct(keys, depth) {
+  const all = Array.from(keys);
+  if (all.every((key) => typeof key === 'string' || typeof key === 'number')) return;
+  const compared = (key) => {
+    if (typeof key === 'boolean' || key instanceof Float) return compared(+key);
+    if (typeof key === 'bigint' || Number.isInteger(key)) return String(BigInt(key));
+    if (key instanceof Tuple) return `(${key.map(compared).join()})`;
+    return key instanceof FrozenSet ? `{${Array.from(key, compared).sort().join()}}` : encode(key, depth + 1);
+  };
+  if (new Set(all.map(compared)).size < all.length) {
+    throw new TypeError('two keys of a Map or members of a Set are equal as values, as 1 and true are; keep one');
+  }
+}
+
+/**
+ * Whether an object that is not plain has contents which its fields do not show.
+ *
+ * @param {object} value
+ * @returns {boolean}
+ */
+function hidesContents(value) {
+  if (ArrayBuffer.isView(value) || value instanceof Error || types.isNativeError(value) || types.isRegExp(value)
+    || types.isBoxedPrimitive(value)) return true;
+  if (Object.keys(value).length > 0) return false;
+  for (let type = Object.getPrototypeOf(value); type && Object.getPrototypeOf(type);
+    type = Object.getPrototypeOf(type)) {
+    if (Reflect.ownKeys(type).some((key) => key !== 'constructor')) return true; // its methods have private fields
+  }
+  return false;
+}
+
+/**
+ * The text of an object of a class that values have; undefined for others. Not by instanceof alone, which fails for
+ * those of another context, as in Jest.
+ *
+ * @param {object} value
+ * @param {number} depth
+ * @returns {string | undefined}
+ */
+function known(value, depth) {
+  if (types.isUint8Array(value) || types.isDataView(value)) {
+    return `{"$bytes":"${Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')}"}`;
+  }
+  if (types.isAnyArrayBuffer(value)) return known(new Uint8Array(value), depth);
+  if (value instanceof Date || types.isDate(value)) return `{"$datetime":"${time(value)}"}`;
+  if (value instanceof Set || types.isSet(value)) {
+    const members = list(value, depth);
+    requireDistinct(value, depth);
+    return `{"${value instanceof FrozenSet ? '$frozenset' : '$set'}":${members}}`;
+  }
+  if (value instanceof Map || types.isMap(value)) {
+    const entries = Array.from(value, (entry) => list(entry, depth)).join();
+    requireDistinct(value.keys(), depth);
+    return `{"$dict":[${entries}]}`;
+  }
   if (value instanceof Reference) return `{"$ref":${JSON.stringify(value)}}`;
   if (value instanceof Opaque) return JSON.stringify(value.json);
-  if (value instanceof Float && Number.isInteger(+value)) return String(value).replace(/^-?\d+$/, '$&.0');
-  if (value instanceof Float) return number(+value);
+  if (!(value instanceof Float)) return undefined;
+  return Number.isInteger(+value) && !Object.is(+value, -0) ? String(value).replace(/^-?\d+$/, '$&.0') : number(+value);
+}
+
+function list(items, depth) {
+  return `[${Array.from(items, (item) => encode(item, depth + 1)).join()}]`;
+}
+
+function object(value, depth) {
+  if (depth > DEEPEST) throw new TypeError(`it contains itself, or is nested more than ${DEEPEST} deep`);
+  if (Array.isArray(value)) return value instanceof Tuple ? `{"$tuple":${list(value, depth)}}` : list(value, depth);
+  const isPlain = Object.getPrototypeOf(value) === Object.prototype;
+  const text = isPlain ? undefined : known(value, depth);
+  if (text !== undefined) return text;
   if (typeof value.toJSON === 'function') return encode(value.toJSON(), depth + 1);
   if (typeof value.then === 'function') throw new TypeError('a promise is no value; await it first');
+  if (!isPlain && hidesContents(value)) {
+    throw new TypeError(`${value.constructor?.name || 'this object'} is no value: its contents would be lost. `
+      + 'Convert it to an array, bytes, text or a plain object, or give its class a toJSON()');
+  }
   const entries = [];
   for (const key of Object.keys(value)) {
     if (value[key] !== undefined) {

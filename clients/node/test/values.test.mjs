@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
 import { Float, FrozenSet, Opaque, Reference, Tuple } from '../index.js';
 
 const { decode, encode } = createRequire(import.meta.url)('../lib/values.js');
@@ -39,4 +40,33 @@ test('what has no value is refused', () => {
   assert.throws(() => encode({ a: () => 1 }), /a function is no value/);
   assert.throws(() => encode([Symbol('s')]), /a symbol is no value/);
   assert.throws(() => encode(Promise.resolve(1)), /await it first/);
+});
+
+test('all kinds of raw memory are bytes', () => {
+  const { buffer } = Uint8Array.of(1, 2, 3);
+  assert.deepEqual(decode(JSON.parse(encode([buffer, new DataView(buffer, 1, 1), new SharedArrayBuffer(1)]))),
+    [Buffer.of(1, 2, 3), Buffer.of(2), Buffer.of(0)]);
+});
+
+test('huge numbers, a negative zero and objects of another context come back equal', () => {
+  const foreign = runInNewContext('[new Map([[1, 2]]), new Set([1]), Uint8Array.of(1), {}]');
+  assert.deepEqual(decode(JSON.parse(encode([1e20, -Number.MAX_VALUE, new Float(-0), foreign]))),
+    [1e20, -Number.MAX_VALUE, -0, [new Map([[1, 2]]), new Set([1]), Buffer.of(1), {}]]);
+});
+
+test('what would lose its contents is refused', () => {
+  class Secret {
+    #number = 1;
+
+    get number() {
+      return this.#number;
+    }
+  }
+  for (const value of [
+    /a/, Object.assign(new Error('a'), { code: 1 }), new WeakMap(), Float64Array.of(1), Object(1), Object('a'),
+    new URLSearchParams('a=1'), new Blob(['a']), [1].values(), new Secret(), new Date(NaN), new Set([1, true]),
+    new Set([Tuple.of(1), Tuple.of(1n)]), new Map([[new Date(0), 1], [new Date(0), 2]]), new Set([null, undefined]),
+  ]) assert.throws(() => encode({ value }), TypeError, String(value));
+  assert.equal(encode([new (class {})(), new (class { a = 1; b() {} })(), new Set([1, '1', false])]),
+    '[{},{"a":1},{"$set":[1,"1",false]}]');
 });
