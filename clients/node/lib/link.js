@@ -4,6 +4,7 @@ const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
 const { decode } = require('./values.js');
+const { explained } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
 const HANDSHAKE_MS = 5_000;
@@ -30,6 +31,8 @@ class Link {
 
   /** What the host said when it accepted the session. */
   welcome;
+  /** What the host calls itself. */
+  server;
   /** When this client sent what opened or resumed the session. */
   provedMs;
   /** Whether anything has come since this was last set to false. */
@@ -88,6 +91,7 @@ class Link {
     const hello = await this.#ask('hello', { op: 'hello' });
     const challenge = Buffer.from(hello.challenge, 'base64');
     if (hello.protocol !== 1) throw new Error(`it has version ${hello.protocol}, and this client version 1`);
+    this.server = hello.server;
     const nonce = randomBytes(32);
     const proof = (secret, who) => createHmac('sha256', secret).update(who).update(challenge).update(nonce).digest();
     this.provedMs = performance.now();
@@ -217,10 +221,11 @@ function frame(address, replyAddress, body) {
 }
 
 /** The error that a frame of the type err has. */
-function errorOf({ error, message }) {
+function errorOf({ error, message }, server) {
   const type = errors[error?.code] ?? errors.Unknown;
   if (type === errors.Failed) return new type(error.message ?? error.type, decode(error));
-  return new type(error?.message ?? message);
+  const said = error?.message ?? message;
+  return new type(type === errors.BadArguments || type === errors.NoSuchOperation ? explained(said, server) : said);
 }
 
 module.exports = { Link, SILENCE_MS, errorOf, frame };

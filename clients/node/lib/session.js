@@ -206,7 +206,7 @@ class Session {
     this.#proved(call.sentMs);
     const confirm = this.#welcome.confirms === true && answer.body?.confirm === true;
     try {
-      if (answer.type === 'err') this.#refused(call, errorOf(answer));
+      if (answer.type === 'err') this.#refused(call, errorOf(answer, this.#link?.server));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
       else this.#give(call, decode(answer.body.result ?? null), confirm);
     } catch (unreadable) {

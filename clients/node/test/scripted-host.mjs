@@ -40,7 +40,7 @@ export class ScriptedHost {
     this.#refused = undefined;
   }
 
-  #connected(socket, script, { resumes = true, ...limits }) {
+  #connected(socket, script, { resumes = true, server, ...limits }) {
     if (this.#refused) {
       socket.destroy();
       this.#refused();
@@ -54,7 +54,7 @@ export class ScriptedHost {
       if (frame.address !== 'holdfast.auth') {
         script(frame, connection);
       } else if (frame.body.op === 'hello') {
-        connection.answer(frame, { challenge: challenge.toString('base64'), protocol: 1 });
+        connection.answer(frame, { challenge: challenge.toString('base64'), protocol: 1, server });
       } else if (frame.body.op === 'close') {
         this.goodbyes.push(frame.body);
         this.dismissing();

@@ -17,23 +17,13 @@ from .manager import Manager
 from .proxy import Proxy, pinned
 from .proxies import operations_of
 from .unreadable import Unreadable
+from .versions import version as _version
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
     "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Proxy",
     "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
     "Unreadable", "WrongType", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
-
-
-def _version() -> str:
-    """That of the sources, or of the installed package."""
-    import pathlib
-    import re
-    from importlib import metadata
-    sources = pathlib.Path(__file__).resolve().parents[1] / "pyproject.toml"
-    said = re.search('^name = "holdfast-client"\nversion = "(.*)"', sources.read_text(encoding="utf-8"), re.M) \
-        if sources.is_file() else None
-    return said.group(1) if said else metadata.version("holdfast-client")
 
 
 def __getattr__(name: str) -> Any:

@@ -16,6 +16,7 @@ from .errors import (BY_CODE, Denied, HoldfastError, NoSuchObject, ObjectGone, R
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
+from .versions import explained
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -215,6 +216,7 @@ class Session:
         self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
         self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
+        self.server = ""  # what the host calls itself
         self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
@@ -332,8 +334,11 @@ class Session:
     def _error(self, frame: Dict[str, Any]) -> Any:
         error = frame.get("error") or {}
         arguments = from_json(error.get("arguments") or [])
-        return error_of(str(error.get("code")), str(error.get("type")), str(error.get("message", frame.get("message"))),
-                        tuple(arguments), str(error.get("stack") or ""), self.opener.instance(error.get("instance")))
+        code, message = str(error.get("code")), str(error.get("message", frame.get("message")))
+        if code in ("BadArguments", "NoSuchOperation"):
+            message = explained(message, self.server)
+        return error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
+                        self.opener.instance(error.get("instance")))
 
     def value(self, body: Dict[str, Any]) -> Any:
         """The result in the body of an answer."""
@@ -400,7 +405,7 @@ class Session:
             raise Denied("what listens at this address does not have the key: it is not your host")
         resumed = bool(welcome["resumed"])
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
-        self.confirms = bool(welcome.get("confirms"))
+        self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0

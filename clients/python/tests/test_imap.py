@@ -15,7 +15,10 @@ AHEAD = 8
 def run(told) -> None:
     """As a worker."""
     function, args, named = told.args
-    told.answer(function(*args, **named))
+    try:
+        told.answer(function(*args, **named))
+    except ZeroDivisionError as error:
+        told.fail("Broken", repr(error))
 
 
 @mock.patch.object(pool, "MOST_AHEAD", AHEAD, create=True)
@@ -62,5 +65,5 @@ class ImapTest(unittest.TestCase):
     def test_the_error_of_the_generator_comes_in_its_place(self) -> None:
         results = self.pool.imap(abs, (1 // (10 - number) for number in range(20)))
         self.assertEqual(10, len(list(itertools.islice(results, 10))))
-        self.assertRaises(ZeroDivisionError, results.next, LATEST_S)
+        self.assertRaisesRegex(holdfast.Broken, "ZeroDivisionError", results.next, LATEST_S)
         self.assertEqual([], list(results))

@@ -62,6 +62,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private final FrameDecoder decoder = new FrameDecoder(FRAME_LIMIT, this);
   private FrameOutput out = new FrameOutput(FRAME_LIMIT);
   private byte[] challenge;
+  private String server = ""; // what the host calls itself
   private Credentials credentials;
   private long provedMs;
   private boolean resumed;
@@ -230,7 +231,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     } else if (type.equals("err")) {
       HoldfastException failure = WireError.read((DictValue) ValueJson.fromBytes(bytes, offset, length));
       if (number >= FIRST_CALL) {
-        path.answered(number, null, failure, false);
+        path.answered(number, null, OlderHost.explained(failure, server, OlderHost.CLIENT), false);
       } else {
         said = failure;
         if (credentials == null && number >= 0) { // the handshake has failed; after other errors the host closes
@@ -275,6 +276,7 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   private void prove(DictValue hello) {
     challenge = bytes(hello, "challenge");
+    server = hello.get("server") instanceof StringValue name ? name.value() : "";
     if (challenge.length != AuthProof.CHALLENGE_BYTES || !Value.of(AuthProof.PROTOCOL).equals(hello.get("protocol"))) {
       said = new Unavailable(address + " speaks another version of the protocol; this client speaks version "
           + AuthProof.PROTOCOL);

@@ -1,0 +1,28 @@
+'use strict';
+const { version } = require('../package.json');
+
+const UNKNOWN = / has no (parameter|option|operation) |^no type is called /;
+
+/**
+ * @param {string} text such as 0.3.0 or holdfast/0.3.0
+ * @returns {number[] | undefined}
+ */
+function numbers(text) {
+  return /^(?:holdfast\/)?(\d{1,9})\.(\d{1,9})\.(\d{1,9})/.exec(text)?.slice(1).map(Number);
+}
+
+/**
+ * The message of a refusal. If the host does not know a name, and is older than this client, it says so.
+ *
+ * @param {string} message
+ * @param {string | undefined} server what the host calls itself
+ * @returns {string}
+ */
+function explained(message, server) {
+  const [theirs, ours] = [numbers(server), numbers(version)];
+  if (!theirs || !UNKNOWN.test(message) || (theirs[0] - ours[0] || theirs[1] - ours[1]) >= 0) return message;
+  return `${message}. If the name is right, the host is too old: it has version ${theirs.join('.')}, `
+    + `and this client ${version}. Upgrade the host`;
+}
+
+module.exports = { explained };

@@ -1,0 +1,39 @@
+"""The version of this client, and what it says about a host that is older."""
+import functools
+import re
+from typing import Tuple
+
+_UNKNOWN = re.compile(" has no (parameter|option|operation) |^no type is called ")
+
+
+@functools.lru_cache(maxsize=None)
+def version() -> str:
+    """That of the sources, or of the installed package."""
+    import pathlib
+    from importlib import metadata
+    sources = pathlib.Path(__file__).resolve().parents[1] / "pyproject.toml"
+    said = re.search('^name = "holdfast-client"\nversion = "(.*)"', sources.read_text(encoding="utf-8"), re.M) \
+        if sources.is_file() else None
+    return said.group(1) if said else metadata.version("holdfast-client")
+
+
+def _numbers(text: str) -> Tuple[int, ...]:
+    found = re.match(r"(?:holdfast/)?(\d{1,9})\.(\d{1,9})\.(\d{1,9})", text)
+    return tuple(map(int, found.groups())) if found else ()
+
+
+def explained(message: str, server: str) -> str:
+    """The message of a refusal. If the host does not know a name, and is older than this client, it says so.
+
+    @param server: what the host calls itself, such as holdfast/0.1.0"""
+    theirs = _numbers(server)
+    if not theirs or not _UNKNOWN.search(message):
+        return message
+    try:
+        ours = version()
+    except ImportError:  # the package was copied, and not installed
+        return message
+    if theirs[:2] >= _numbers(ours)[:2]:
+        return message
+    return ("%s. If the name is right, the host is too old: it has version %s, and this client %s. Upgrade the host"
+            % (message, ".".join(map(str, theirs)), ours))
