@@ -33,8 +33,8 @@ def _writable(made: socket.socket, seconds: float) -> bool:
 
 
 def stream_of(made: socket.socket, tick: float, is_tls: bool) -> "Plain":
-    """The fastest kind that works. The kernel's own timeouts save a system call each time, but only a socket that blocks
-    in the kernel has them: those of gevent and eventlet never do."""
+    """The fastest kind that works. The kernel's own timeouts save a system call each time, but only a socket that
+    blocks in the kernel has them: those of gevent and eventlet never do."""
     made.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     made.settimeout(None)

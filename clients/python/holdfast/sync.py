@@ -255,8 +255,8 @@ class Connection:
     # ---------------------------------------------------------------- calls within calls
 
     def _is_interrupted(self) -> bool:
-        """Whether this thread is in the middle of a frame. Then the caller is a signal handler, a finalizer or a handler
-        of the log, and the connection cannot go on before it has returned."""
+        """Whether this thread is in the middle of a frame. Then the caller is a signal handler, a finalizer or a
+        handler of the log, and the connection cannot go on before it has returned."""
         if self.sending._is_owned() or self.keeper.lock._is_owned():
             return True
         if not self.reading._is_owned() or self.pause is TELLING:

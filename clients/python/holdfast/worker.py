@@ -110,8 +110,8 @@ class Host:
 
 
 def watch_peer(made: socket.socket) -> None:
-    """Has the system ask an idle peer as often as the host does. A host that has given up a connection while the network
-    was away cannot say so, and by default the system would ask after two hours."""
+    """Has the system ask an idle peer as often as the host does. A host that has given up a connection while the
+    network was away cannot say so, and by default the system would ask after two hours."""
     made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for name, value in PROBES.items():
         if hasattr(socket, name):
