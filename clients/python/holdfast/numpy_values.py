@@ -88,7 +88,7 @@ class Reader(pickle._Unpickler):
                      and len(data) == math.prod(shape) * (1 if dtype.hasobject else dtype.itemsize), "an array")
             made.__setstate__(state)
         else:
-            pickle._Unpickler.dispatch[pickle.BUILD[0]](self)
+            pickle._Unpickler.dispatch[pickle.BUILD[0]](self)  # type: ignore[arg-type]
 
     dispatch = {**pickle._Unpickler.dispatch, pickle.BUILD[0]: _build}  # type: ignore[dict-item]
 

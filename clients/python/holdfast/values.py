@@ -46,7 +46,8 @@ _DATA: Dict[str, Tuple[str, ...]] = {
 
 def _attribute(owner: Any, name: str) -> Any:
     """Stands for getattr, with which the pickle of a time zone finds the method that makes it."""
-    if name == "_unpickle" and owner is getattr(sys.modules.get("zoneinfo"), "ZoneInfo", _attribute):
+    zoneinfo = sys.modules.get("zoneinfo")
+    if name == "_unpickle" and zoneinfo is not None and owner is zoneinfo.ZoneInfo:
         return owner._unpickle
     raise _refusal("builtins", "getattr")
 
