@@ -109,7 +109,7 @@ class Pool(pool.ThreadPool):
     def join(self) -> None:
         """Waits for all tasks, also for those of an imap whose results nobody has taken."""
         if self._state == pool.CLOSE:
-            for results in list(self._cache.values()):  # type: ignore[attr-defined]
+            for results in list(self._cache.values()):
                 if isinstance(results, (Ordered, Unordered)):
                     results.finish()
         super().join()
