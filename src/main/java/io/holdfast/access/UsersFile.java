@@ -10,12 +10,15 @@ import io.holdfast.value.HandwrittenJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
@@ -32,7 +35,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The users of a host, as read from their file. The file contains keys. So it is written for its owner only, and
- * refused if anybody else can read it.
+ * refused if anybody else can read it. Only root may let a group read its file: that is how a service, or a container
+ * of Kubernetes, gets a secret that it cannot change.
  *
  * @param users by name, in the order of the file
  */
@@ -100,6 +104,9 @@ public record UsersFile(Map<String, UserEntry> users) {
     } catch (NoSuchFileException e) {
       throw new BadUsersFile(shown + ": the file does not exist; create it with 'holdfast users add NAME --file "
           + shown + "'");
+    } catch (AccessDeniedException e) {
+      throw new BadUsersFile(shown + ": permission denied; give the file to this user, or to root and a group of this "
+          + "user, with mode 640");
     } catch (IOException e) {
       throw new BadUsersFile(shown + ": cannot be read (" + e.getClass().getSimpleName() + ")");
     }
@@ -119,11 +126,17 @@ public record UsersFile(Map<String, UserEntry> users) {
       return;
     }
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-    if (permissions.stream().anyMatch(p -> !p.name().startsWith("OWNER_"))) {
+    if (!permissions.stream().allMatch(allowedFor(file)::contains)) {
       throw new BadUsersFile(shown + ": the file contains keys, but has mode "
           + PosixFilePermissions.toString(permissions)
           + "; allow access only to its owner: chmod 600 " + shown);
     }
+  }
+
+  private static Set<PosixFilePermission> allowedFor(Path file) throws IOException {
+    boolean isRoots = file.getFileSystem().supportedFileAttributeViews().contains("unix")
+        && Files.getAttribute(file, "unix:uid").equals(0);
+    return PosixFilePermissions.fromString(isRoots ? "rwxr-----" : "rwx------");
   }
 
   static UsersFile parse(byte[] content) {
@@ -214,7 +227,7 @@ public record UsersFile(Map<String, UserEntry> users) {
   // ---------------------------------------------------------------- writing
 
   /**
-   * Replaces the file atomically, with mode 0600. Blocks.
+   * Replaces the file atomically, with mode 0600. It keeps its owner, and a group that may read it. Blocks.
    *
    * @throws IOException if it cannot be written; the old file is then unchanged
    */
@@ -226,6 +239,9 @@ public record UsersFile(Map<String, UserEntry> users) {
         PosixFilePermissions.asFileAttribute(OWNER_ONLY)) : Files.createTempFile(directory, ".users", ".json");
     try {
       Files.write(written, text().getBytes(StandardCharsets.UTF_8));
+      if (posix && Files.exists(file)) {
+        keepReaders(file, written);
+      }
       try {
         Files.move(written, target(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       } catch (AtomicMoveNotSupportedException e) {
@@ -233,6 +249,21 @@ public record UsersFile(Map<String, UserEntry> users) {
       }
     } finally {
       Files.deleteIfExists(written);
+    }
+  }
+
+  /** Otherwise a change by root would lock the host out. */
+  private static void keepReaders(Path old, Path written) throws IOException {
+    PosixFileAttributes before = Files.readAttributes(old, PosixFileAttributes.class);
+    PosixFileAttributeView now = Files.getFileAttributeView(written, PosixFileAttributeView.class,
+        LinkOption.NOFOLLOW_LINKS);
+    if (before.permissions().contains(PosixFilePermission.GROUP_READ)
+        && allowedFor(old).contains(PosixFilePermission.GROUP_READ)) {
+      now.setGroup(before.group());
+      now.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+    }
+    if (!before.owner().equals(now.getOwner())) {
+      now.setOwner(before.owner());
     }
   }
 

@@ -4,9 +4,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -82,12 +80,12 @@ public final class UsersReload {
     }
   }
 
-  /** The state of the file. It changes when the file is written, replaced or gets another mode. */
+  /** The state of the file. It changes when the file is written, replaced or gets other readers. */
   private static Object stamp(Path file) {
     try {
       Map<String, Object> basic = Files.readAttributes(file, "lastModifiedTime,size,fileKey");
-      Set<PosixFilePermission> mode = file.getFileSystem().supportedFileAttributeViews().contains("posix")
-          ? Files.getPosixFilePermissions(file) : Set.of();
+      Map<String, Object> mode = file.getFileSystem().supportedFileAttributeViews().contains("posix")
+          ? Files.readAttributes(file, "posix:permissions,owner,group") : Map.of();
       return Map.of("mode", mode, "time", basic.get("lastModifiedTime"), "size", basic.get("size"),
           "key", String.valueOf(basic.get("fileKey")));
     } catch (IOException e) {

@@ -333,8 +333,9 @@ final class ServeInput {
           + Stream.of(others).map(Setting::key).collect(Collectors.joining(" and ")) + " as well");
     }
     if (!Files.isReadable(terminal.resolve(file))) {
-      throw UsageException.unusable(settings.source(setting), file,
-          "no such file, or it cannot be read; give a PEM file");
+      throw UsageException.unusable(settings.source(setting), file, Files.exists(terminal.resolve(file))
+          ? "permission denied; let the user or the group of the host read it"
+          : "no such file, or it cannot be read; give a PEM file");
     }
   }
 

@@ -2,6 +2,7 @@ package io.holdfast.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,12 +58,40 @@ class UsersFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----", "rwx--x---"})
+  @ValueSource(strings = {"rw-rw----", "rw----r--", "rw--w----", "rwx--x---"})
   void aFileThatOthersHaveAccessToIsRefused(String mode) throws IOException {
     UsersFile.EMPTY.with(user("ana", KEY)).write(file());
     Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString(mode));
     assertThatThrownBy(() -> UsersFile.read(file(), "conf/users.json")).isInstanceOf(BadUsersFile.class)
         .hasMessageContaining(mode).hasMessageContaining("chmod 600 conf/users.json");
+  }
+
+  private void give(int owner, int group, String mode) throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    Files.setAttribute(file(), "unix:uid", owner);
+    Files.setAttribute(file(), "unix:gid", group);
+    Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString(mode));
+  }
+
+  /** The first is a secret of Kubernetes in a pod with an fsGroup. */
+  @Test
+  void onlyRootMayLetAGroupRead() throws IOException {
+    UsersFile.EMPTY.with(user("ana", KEY)).write(file());
+    give(0, 1000, "r--r-----");
+    assertThat(UsersFile.read(file(), "users.json").users()).containsOnlyKeys("ana");
+    give(1000, 1000, "rw-r-----");
+    assertThatThrownBy(() -> UsersFile.read(file(), "users.json")).hasMessageContaining("chmod 600");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, rw-r-----, rw-r-----", "1000, rw-------, rw-------", "1000, rw-r--r--, rw-------"})
+  void aChangeByRootLocksNoHostOut(int owner, String before, String after) throws IOException {
+    UsersFile.EMPTY.write(file());
+    give(owner, 1000, before);
+    UsersFile.EMPTY.with(user("ana", KEY)).write(file());
+    assertThat(Files.getAttribute(file(), "unix:uid")).isEqualTo(owner);
+    assertThat(Files.getAttribute(file(), owner == 0 ? "unix:gid" : "unix:uid")).isEqualTo(1000);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo(after);
   }
 
   @Test

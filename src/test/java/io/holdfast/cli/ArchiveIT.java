@@ -128,6 +128,45 @@ class ArchiveIT {
         .map(link -> release.resolve(link.group(1))).toList()).hasSizeGreaterThan(20).allMatch(Files::exists);
   }
 
+  /** Does as root what the unit has systemd do. The group of the other user stands for that of the service. */
+  private void runAsSystemd(String key, Path settings) throws Exception {
+    for (String line : Files.readAllLines(release.resolve("examples/systemd/holdfast.service"))) {
+      if (line.startsWith(key + "=+")) {
+        run(Stream.of(line.substring(key.length() + 2).split(" ")).map(word -> word.equals("holdfast") ? OTHER_USER
+            : word.replace("/etc/holdfast", settings.toString())).toList());
+      }
+    }
+  }
+
+  @Test
+  void theUnitLetsTheHostReadSecretsOfRootAndDoesNotRestartAfterAWrongSetting() throws Exception {
+    assumeTrue(ROOT, "only root can act as systemd");
+    assumeTrue(Terminal.ofProcess().program("openssl").isPresent(), "openssl is not installed");
+    Path etc = Files.createDirectory(directory.resolve("etc"));
+    String users = etc.resolve("users.json").toString();
+    assertThat(CommandRun.run(etc, Map.of(), "users", "add", "ana", "--file", users).code()).isZero();
+    run(List.of("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
+        "/CN=localhost", "-keyout", "etc/key.pem", "-out", "etc/host.pem"));
+    Files.writeString(etc.resolve("holdfast.json"), """
+        {"access": {"users": "%s"}, "tls": {"certificate": "%s/host.pem", "key": "%2$s/key.pem"}}
+        """.formatted(users, etc));
+    String[] check = {"serve", "--check", "--config", etc + "/holdfast.json"};
+    Ended refused = holdfast(Map.of(), check).ended();
+    assertThat(refused.err()).hasSize(2).allMatch(line -> line.contains("permission denied"));
+    assertThat(Files.readAllLines(release.resolve("examples/systemd/holdfast.service")))
+        .contains("RestartPreventExitStatus=" + refused.code());
+
+    for (String moment : List.of("ExecStartPre", "ExecReload")) {
+      run(List.of("chown", "0:0", users, "etc/key.pem"));
+      run(List.of("chmod", "600", users, "etc/key.pem"));
+      runAsSystemd(moment, etc);
+      Ended changed = CommandRun.run(etc, Map.of(), "users", "allow", "ana", moment, "get", "--file", users);
+      assertThat(changed.code()).as("%s", changed).isZero();
+      Ended ended = holdfast(Map.of(), check).ended();
+      assertThat(ended.code()).as("%s: %s", moment, ended).isZero();
+    }
+  }
+
   @Test
   void systemdAcceptsTheUnit() throws Exception {
     assumeTrue(Terminal.ofProcess().program("systemd-analyze").isPresent(), "systemd-analyze is not installed");

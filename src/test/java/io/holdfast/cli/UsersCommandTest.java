@@ -133,7 +133,7 @@ class UsersCommandTest {
     Files.writeString(directory.resolve("taken"), "");
     assertThat(failed(2, "add", "bob", "--key-file", "taken")).contains("--key-file").contains("the file exists");
     assertThat(done("ls")).doesNotContain("bob");
-    Files.setPosixFilePermissions(directory.resolve("conf/users.json"), PosixFilePermissions.fromString("rw-r-----"));
+    Files.setPosixFilePermissions(directory.resolve("conf/users.json"), PosixFilePermissions.fromString("rw-r--r--"));
     assertThat(failed(2, "ls")).contains("chmod 600 conf/users.json");
   }
 
