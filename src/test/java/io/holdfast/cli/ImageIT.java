@@ -20,9 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The container image runs, with nothing but its own files. */
 class ImageIT {
   private static final Path IMAGE = Path.of("target/holdfast-image.tar").toAbsolutePath();
-  /** Becomes another root directory with the system's devices, and a user that is not root. */
+  /**
+   * Becomes another root directory with the system's devices, and a user that is not root. Arguments may have escapes,
+   * because this JVM may be unable to pass other letters than ASCII.
+   */
   private static final String ENTER = "mkdir -p $0/proc $0/dev && mount --rbind /proc $0/proc "
-      + "&& mount --rbind /dev $0/dev && exec chroot --userspec=1000:1000 $0 \"$@\"";
+      + "&& mount --rbind /dev $0/dev && exec chroot --userspec=1000:1000 $0 \"${@@E}\"";
 
   @TempDir
   Path directory;
@@ -54,6 +57,8 @@ class ImageIT {
 
     Ended version = start(config, root, List.of("--version")).ended();
     assertThat(version.out()).as("%s", version).singleElement().asString().startsWith("holdfast 0.");
+    Ended misspelt = start(config, root, List.of("ls", "--at", "gr\\303\\266\\303\\237e")).ended();
+    assertThat(misspelt.onlyError()).contains("'größe'");
     List<String> serve = new ArrayList<>();
     config.getJsonArray("Cmd").forEach(argument -> serve.add(((String) argument).replaceAll("0\\.0\\.0\\.0:\\d+",
         "127.0.0.1:0")));

@@ -206,9 +206,13 @@ class LauncherIT {
       Ended ended = start(root.resolve("holdfast"), Map.of("LC_ALL", other, "LC_CTYPE", "", "LANG", ""), "ls").ended();
       assertThat(ended.out()).as("LC_ALL=%s", other).containsExactly("locale C.UTF-8");
     }
-    Ended ended = start(root.resolve("holdfast"), Map.of("LC_ALL", "", "LC_CTYPE", "", "LANG", "en_US.UTF-8"), "ls")
+    Ended missing = start(root.resolve("holdfast"), Map.of("LC_ALL", "", "LC_CTYPE", "", "LANG", "xx_XX.UTF-8"), "ls")
         .ended();
-    assertThat(ended.out()).containsExactly("locale en_US.UTF-8");
+    assertThat(missing.out()).as("not installed").containsExactly("locale C.UTF-8");
+    String installed = System.getProperty("os.name").equals("Linux") ? "C.utf8" : "en_US.UTF-8";
+    Ended ended = start(root.resolve("holdfast"), Map.of("LC_ALL", "", "LC_CTYPE", "", "LANG", installed), "ls")
+        .ended();
+    assertThat(ended.out()).containsExactly("locale " + installed);
   }
 
   @Test
