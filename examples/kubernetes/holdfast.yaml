@@ -1,5 +1,6 @@
 # Three Holdfast hosts that keep one set of objects. docs/cluster.md explains the parts.
 # Before you apply this: enter your image below, and create the secret 'holdfast' with the keys 'authkey' and 'cluster'.
+# Further keys, such as 'users.json' or those of TLS, appear in /etc/holdfast, too: name them in the ConfigMap.
 apiVersion: v1
 kind: Service
 metadata:
@@ -116,19 +117,21 @@ spec:
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json
-            - --cluster=$(POD_IP):7880
+            - --cluster=[$(POD_IP)]:7880 # IPv6 needs the brackets, and IPv4 may have them
             - --join=holdfast-0.holdfast-hosts:7880,holdfast-1.holdfast-hosts:7880,holdfast-2.holdfast-hosts:7880
             - --expect=3
             - --cluster-secret-file=/etc/holdfast/cluster
             - --authkey-file=/etc/holdfast/authkey
             - --data=/var/lib/holdfast/data
-            - --bridge=0.0.0.0:7870
+            - --bridge=0.0.0.0:7870 # all addresses, also those of IPv6
             - --python=0.0.0.0:7871
           env:
             - name: POD_IP
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            - name: JDK_JAVA_OPTIONS # the rest of the limit is for classes, threads and the buffers of the network
+              value: -Xmx1g
           ports:
             - name: bridge
               containerPort: 7870
@@ -161,9 +164,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 1Gi
+              memory: 2Gi
             limits:
-              memory: 1Gi
+              memory: 2Gi
           volumeMounts:
             - name: data
               mountPath: /var/lib/holdfast

@@ -45,6 +45,22 @@ class KubernetesManifestTest {
   }
 
   @Test
+  void thePodMayHaveAnAddressOfEitherFamily() {
+    assertThat(List.of("10.0.0.1", "fd00::7")).allSatisfy(address -> assertThat(Endpoint.connecting(
+        option("--cluster").replace("$(POD_IP)", address), "--cluster").host()).isEqualTo(address));
+  }
+
+  @Test
+  void theHeapLeavesAGibibyteOfTheLimit() {
+    Object options = at(container(), "env", 1);
+    assertThat(at(options, "name")).isEqualTo("JDK_JAVA_OPTIONS");
+    int heap = Integer.parseInt(((String) at(options, "value")).replaceAll("-Xmx(\\d+)g", "$1"));
+    String limit = (String) at(container(), "resources", "limits", "memory");
+    assertThat(Integer.parseInt(limit.replace("Gi", ""))).isGreaterThan(heap);
+    assertThat(at(container(), "resources", "requests", "memory")).isEqualTo(limit);
+  }
+
+  @Test
   void allHostsJoinEachOtherByTheirNames() {
     Object hosts = resource("StatefulSet", "holdfast");
     int replicas = (int) at(hosts, "spec", "replicas");
