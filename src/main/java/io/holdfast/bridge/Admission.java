@@ -36,7 +36,7 @@ final class Admission {
     this.setup = setup;
     this.socket = socket;
     this.peer = peer;
-    handshake = new Handshake(setup.options().key, setup.options().users, setup.challenges());
+    handshake = new Handshake(setup.options().keys, setup.options().users, setup.challenges());
   }
 
   /** @throws HoldfastException if the frame does not belong to the handshake */

@@ -64,7 +64,7 @@ public final class Bridge {
     BridgeSetup setup = new BridgeSetup(host, options, new ConnectionLimiter(LOG, "limits.bridge.connections",
         options.connections, options.strangers, clock::nowMs), clock,
         "holdfast/" + (version == null ? "development" : version), challenges, eventLoops(vertx),
-        new OwedMemory(Runtime.getRuntime().maxMemory()), PickledValues.ofTrusted(options.key),
+        new OwedMemory(Runtime.getRuntime().maxMemory()), PickledValues.ofTrusted(options.keys),
         PickledValues.ofUsers());
     int port = options.net().getPort() != 0 ? options.net().getPort()
         : -1 - SHARED_FREE_PORTS.getAndIncrement() % MOST_PORTS;

@@ -3,6 +3,7 @@ package io.holdfast.bridge;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.value.Keys;
+import io.holdfast.wire.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;
@@ -37,7 +38,7 @@ public final class BridgeOptions {
   /** The longest frame before authentication, several times what the handshake needs. */
   static final int STRANGER_FRAME_BYTES = 4 << 10;
 
-  final byte[] key; // as it was given: clients of version 0.1 prove it with what is around it
+  SharedKeys keys;
   private final NetServerOptions net;
   Users users = new Users(UsersFile.EMPTY);
   final List<Pattern> permittedInbound = new ArrayList<>();
@@ -60,10 +61,7 @@ public final class BridgeOptions {
    *     White space around a line of text is no part of it
    */
   public BridgeOptions(byte[] key) {
-    if (Keys.of(key).length == 0) {
-      throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
-    }
-    this.key = key.clone();
+    keys = SharedKeys.of(key);
     net = new NetServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setTcpNoDelay(true);
   }
 
@@ -78,7 +76,7 @@ public final class BridgeOptions {
 
   /** A copy of other options. */
   public BridgeOptions(BridgeOptions other) {
-    key = other.key;
+    keys = other.keys;
     net = new NetServerOptions(other.net);
     users = other.users;
     permittedInbound.addAll(other.permittedInbound);
@@ -93,6 +91,27 @@ public final class BridgeOptions {
     idleMs = other.idleMs;
     registrations = other.registrations;
     unanswered = other.unanswered;
+  }
+
+  /**
+   * Admits clients with this key, too, so that they can move from one key to the other. By default there is none.
+   *
+   * @param key null for none
+   */
+  public BridgeOptions setOtherKey(byte[] key) {
+    keys = keys.withOther(key);
+    return this;
+  }
+
+  /**
+   * Sets the key that seals Python's values; it admits nobody. After a change of the shared key, give the first one
+   * here, so that stored values stay readable.
+   *
+   * @param key null for the shared key, which is the default
+   */
+  public BridgeOptions setSealKey(byte[] key) {
+    keys = keys.withSealKey(key);
+    return this;
   }
 
   /** Sets the address to listen at; port 0 means any free port. */

@@ -7,11 +7,11 @@ import io.holdfast.host.session.Session;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
-import io.holdfast.value.Keys;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.SharedKeys;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class Handshake {
   /** Errors must fit. */
   private static final int SHORTEST_FRAME = 4_096;
 
-  private final byte[] sharedKey;
+  private final SharedKeys sharedKeys;
   private final Users users;
   private final Supplier<byte[]> challenges;
   private byte[] challenge;
@@ -57,8 +57,8 @@ public final class Handshake {
   }
 
   /** @param challenges gives 32 new random bytes each time */
-  Handshake(byte[] sharedKey, Users users, Supplier<byte[]> challenges) {
-    this.sharedKey = sharedKey;
+  Handshake(SharedKeys sharedKeys, Users users, Supplier<byte[]> challenges) {
+    this.sharedKeys = sharedKeys;
     this.users = users;
     this.challenges = challenges;
   }
@@ -79,16 +79,15 @@ public final class Handshake {
     }
     byte[] given = challenge;
     challenge = null;
-    return prove(given, body, sharedKey, users);
+    return prove(given, body, sharedKeys, users);
   }
 
   /**
    * As above.
    *
    * @param given the challenge that the proof must answer
-   * @param sharedKey a client may prove it with or without the white space around it
    */
-  public static Login prove(byte[] given, DictValue body, byte[] sharedKey, Users users) {
+  public static Login prove(byte[] given, DictValue body, SharedKeys sharedKeys, Users users) {
     byte[] nonce = bytes(body, "nonce");
     byte[] proof = bytes(body, "proof");
     if (nonce.length != AuthProof.CHALLENGE_BYTES) {
@@ -97,7 +96,7 @@ public final class Handshake {
     }
     // the same steps whether there is such a user or not
     Optional<Users.UserClaim> claim = user(body).map(users::claim);
-    List<byte[]> keys = claim.map(user -> List.of(user.key())).orElseGet(() -> List.of(Keys.of(sharedKey), sharedKey));
+    List<byte[]> keys = claim.map(user -> List.of(user.key())).orElseGet(sharedKeys::admitting);
     byte[] key = keys.stream().filter(each -> AuthProof.matches(AuthProof.client(each, given, nonce), proof))
         .findFirst().orElseThrow(() -> denied(claim.isPresent()));
     Optional<Resume> resume = Optional.empty();

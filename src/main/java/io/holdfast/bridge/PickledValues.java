@@ -20,6 +20,7 @@ import io.holdfast.value.NoneValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.SharedKeys;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -55,8 +56,8 @@ final class PickledValues {
   }
 
   /** For clients that have the shared key: what names a class or function reaches other Python programs as such. */
-  static PickledValues ofTrusted(byte[] sharedKey) {
-    return new PickledValues(Seal.of(sharedKey));
+  static PickledValues ofTrusted(SharedKeys keys) {
+    return new PickledValues(keys.seal());
   }
 
   /** For users. What they send is data for everybody, because no one else accepts their seal. */

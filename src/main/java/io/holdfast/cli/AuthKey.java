@@ -110,7 +110,7 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
     return ofFile(file, source).bytes();
   }
 
-  private static AuthKey ofFile(Path file, String source) {
+  static AuthKey ofFile(Path file, String source) {
     try {
       byte[] asGiven = Keys.withoutLineEnd(Keys.content(file));
       return new AuthKey(Keys.of(asGiven), file.toString(), false, asGiven);

@@ -7,6 +7,7 @@ import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
+import io.holdfast.wire.SharedKeys;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /** The cluster of {@code holdfast serve}, as the settings describe it. */
 final class ClusterSettings {
   private static final String NEEDS_CLUSTER = "it needs --cluster HOST:PORT, this host's own address in the cluster";
+  private static final String MAKE_SECRET = "; make one with: head -c 32 /dev/urandom | base64";
 
   private final Settings settings;
   private final Endpoint address;
@@ -39,8 +41,9 @@ final class ClusterSettings {
           .setName(settings.text(Setting.CLUSTER_NAME));
     } catch (IllegalArgumentException tooShort) {
       throw UsageException.unusable(settings.source(Setting.CLUSTER_SECRET), settings.text(Setting.CLUSTER_SECRET),
-          tooShort.getMessage() + "; make one with: head -c 32 /dev/urandom | base64");
+          tooShort.getMessage() + MAKE_SECRET);
     }
+    setOtherSecret(terminal);
     for (String seed : settings.texts(Setting.CLUSTER_JOIN)) {
       options.addSeed(Endpoint.connecting(seed, settings.source(Setting.CLUSTER_JOIN)).toString());
     }
@@ -58,7 +61,8 @@ final class ClusterSettings {
       return Optional.of(new ClusterSettings(settings, terminal));
     }
     for (Setting other : List.of(Setting.CLUSTER_JOIN, Setting.CLUSTER_EXPECT, Setting.CLUSTER_SECRET,
-        Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT, Setting.CLUSTER_LOG_PORT)) {
+        Setting.CLUSTER_OTHER_SECRET, Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT,
+        Setting.CLUSTER_LOG_PORT)) {
       if (!Objects.equals(settings.value(other), other.absent())) {
         throw new UsageException(settings.source(other) + ": " + NEEDS_CLUSTER);
       }
@@ -98,12 +102,29 @@ final class ClusterSettings {
     return AuthKey.read(terminal.resolve(file), settings.source(Setting.CLUSTER_SECRET));
   }
 
-  /** Has hosts refuse each other if they would not accept the same clients. */
-  void check(AuthKey key, Optional<String> usersFile) {
+  private void setOtherSecret(Terminal terminal) {
+    String file = settings.text(Setting.CLUSTER_OTHER_SECRET);
+    if (file == null) {
+      return;
+    }
+    String source = settings.source(Setting.CLUSTER_OTHER_SECRET);
+    if (former) {
+      throw new UsageException(source + ": " + NEEDS_CLUSTER);
+    }
+    try {
+      options.setOtherSecret(AuthKey.read(terminal.resolve(file), source));
+    } catch (IllegalArgumentException tooShort) {
+      throw UsageException.unusable(source, file, tooShort.getMessage() + MAKE_SECRET);
+    }
+  }
+
+  /** Has hosts refuse each other if they would not accept the same clients, or the values of each other's. */
+  void check(SharedKeys keys, Optional<String> usersFile) {
     if (former) { // then each host could have a key of its own
       return;
     }
-    options.addCheck("authkey", HexFormat.of().formatHex(key.bytes()));
+    options.addAcceptingCheck("authkey", keys.admitting().stream().map(HexFormat.of()::formatHex).toList());
+    options.addAcceptingCheck("seal key", keys.sealing().stream().map(HexFormat.of()::formatHex).toList());
     options.addCheck("users setting", usersFile.isPresent() ? "a file" : "none"); // its content may change at any time
   }
 

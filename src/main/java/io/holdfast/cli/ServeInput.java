@@ -136,6 +136,7 @@ final class ServeInput {
     tryDeclarations();
     attempt(() -> AuthKey.check(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE),
         terminal.resolve(settings.text(Setting.DATA))));
+    attempt(() -> Optional.of(OtherKeys.of(settings, terminal)));
     users = attempt(() -> Optional.ofNullable(settings.text(Setting.ACCESS_USERS)).map(this::openUsers));
     warnOfTilde(settings.text(Setting.DATA));
   }

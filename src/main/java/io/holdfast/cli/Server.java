@@ -77,6 +77,7 @@ final class Server {
   private final Actors actors;
   private final Path data;
   private final AuthKey key;
+  private final OtherKeys otherKeys;
   private final List<Template> templates;
   private final Optional<Endpoint> bridgeAt;
   private final Optional<Endpoint> pythonAt;
@@ -113,7 +114,9 @@ final class Server {
     input.watchSpelling(line -> LoggerFactory.getLogger(Server.class).warn("{}", line));
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
-    cluster.ifPresent(joined -> joined.check(key, Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
+    otherKeys = OtherKeys.of(settings, terminal);
+    cluster.ifPresent(joined -> joined.check(otherKeys.with(key),
+        Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
     cluster.ifPresent(joined -> Stream.of(bridgeAt, pythonAt, httpAt).flatMap(Optional::stream)
         .forEach(entrance -> joined.options().addReservedPort(entrance.port())));
     journal = settings.flag(Setting.IN_MEMORY) || cluster.filter(ClusterSettings::hasNoJournal).isPresent()
@@ -333,7 +336,7 @@ final class Server {
   }
 
   private HttpOptions httpOptions(Endpoint at) {
-    HttpOptions options = new HttpOptions(key.asGiven()).setAddress(at.host(), at.port())
+    HttpOptions options = new HttpOptions(key.asGiven()).setAddress(at.host(), at.port()).setOtherKey(otherKeys.other())
         .setOpenMetrics(settings.flag(Setting.HTTP_OPEN_METRICS))
         .setConnections(settings.count(Setting.HTTP_CONNECTIONS)).setBodyBytes(settings.count(Setting.HTTP_BODY));
     users.ifPresent(file -> options.setUsers(file.users()));
@@ -357,6 +360,7 @@ final class Server {
 
   private Future<Void> openPython(Endpoint at) {
     PythonOptions options = new PythonOptions(key.asGiven()).setAddress(at.host(), at.port())
+        .setOtherKey(otherKeys.other()).setSealKey(otherKeys.seal())
         .setMd5(settings.flag(Setting.PYTHON_MD5)).setTemplates(templates)
         .setMessageBytes(settings.count(Setting.PYTHON_MESSAGE))
         .setConnections(settings.count(Setting.PYTHON_CONNECTIONS)).setGraceMs(settings.whole(Setting.PYTHON_GRACE));
@@ -415,6 +419,7 @@ final class Server {
 
   private BridgeOptions bridgeOptions(Endpoint at) {
     BridgeOptions options = new BridgeOptions(key.asGiven()).setAddress(at.host(), at.port())
+        .setOtherKey(otherKeys.other()).setSealKey(otherKeys.seal())
         .setFrameBytes(settings.count(Setting.FRAME)).setConnections(settings.count(Setting.CONNECTIONS))
         .setCallsInFlight(settings.count(Setting.CALLS_IN_FLIGHT)).setIdleMs(settings.whole(Setting.IDLE));
     settings.permitted(Setting.PERMITTED_INBOUND).forEach(options::addInboundPermitted);

@@ -42,6 +42,11 @@ enum Setting {
   AUTHKEY_FILE("authkeyFile", SettingKind.optionalText(), null,
       "The file with the key that clients share. White space around it is ignored. Null: the variable "
           + "HOLDFAST_AUTHKEY, or else the file authkey in the data directory, which the first start creates."),
+  OTHER_AUTHKEY_FILE("otherAuthkeyFile", SettingKind.optionalText(), null,
+      "The file with a second key that admits clients, while the key is changed. Needs sealKeyFile."),
+  SEAL_KEY_FILE("sealKeyFile", SettingKind.optionalText(), null,
+      "The file with the key that seals stored Python values; it admits nobody. After a change of the key, this is "
+          + "the first one. Null: the key that clients share."),
   DECLARE("declare", SettingKind.texts(), List.of(),
       "Objects to create at the start if they do not exist: NAME=TYPE[,option=value…]. For Python clients also "
           + "typeids with arguments: get_queue({0})=TYPE for one object per argument, AioQueue()=TYPE for a new "
@@ -71,6 +76,8 @@ enum Setting {
   CLUSTER_SECRET("cluster.secretFile", SettingKind.optionalText(), null,
       "The file with the secret that all hosts of the cluster share, of at least 16 bytes. White space around it is "
           + "ignored."),
+  CLUSTER_OTHER_SECRET("cluster.otherSecretFile", SettingKind.optionalText(), null,
+      "The file with a second secret that other hosts may have, while the secret is changed."),
   CLUSTER_CONFIG("cluster.configFile", SettingKind.optionalText(), null,
       "A Hazelcast configuration, for networks where hosts find each other in another way, such as Kubernetes. Null: "
           + "they connect to the addresses of join."),

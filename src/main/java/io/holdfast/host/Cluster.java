@@ -138,10 +138,12 @@ public final class Cluster {
     if (FormerHosts.isOne(options)) {
       return;
     }
+    PemTrustOptions trusted = new PemTrustOptions();
+    identity.accepted().forEach(each -> trusted.addCertValue(Buffer.buffer(each.certificatePem())));
     vertxOptions.getEventBusOptions().setSsl(true).setClientAuth(ClientAuth.REQUIRED)
         .setKeyCertOptions(new JksOptions().setValue(Buffer.buffer(identity.keyStore()))
             .setPassword(ClusterIdentity.PASSWORD))
-        .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(identity.certificatePem())));
+        .setTrustOptions(trusted);
   }
 
   /** Times that the application has chosen stay. */

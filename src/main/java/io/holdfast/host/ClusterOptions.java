@@ -4,6 +4,7 @@ import io.holdfast.value.Keys;
 import io.holdfast.wire.ClusterIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,9 +27,9 @@ public final class ClusterOptions {
 
   private final String host;
   private final int port;
-  private final ClusterIdentity identity;
+  private ClusterIdentity identity;
   private final List<String> seeds = new ArrayList<>();
-  private final Map<String, String> checks = new TreeMap<>();
+  private final Map<String, List<String>> checks = new TreeMap<>(); // the own content, then the other accepted ones
   private final List<Integer> reservedPorts = new ArrayList<>();
   private OptionalInt eventBusPort = OptionalInt.empty();
   private OptionalInt logPort = OptionalInt.empty();
@@ -126,6 +127,17 @@ public final class ClusterOptions {
     return identity;
   }
 
+  /**
+   * Accepts nodes with this secret, too, so that it can be changed node by node. Two nodes work together if each
+   * accepts the secret of the other. By default there is none.
+   *
+   * @param secret null for none
+   */
+  public ClusterOptions setOtherSecret(byte[] secret) {
+    identity = identity.accepting(secret == null ? null : Keys.of(secret));
+    return this;
+  }
+
   public List<String> getSeeds() {
     return List.copyOf(seeds);
   }
@@ -161,7 +173,18 @@ public final class ClusterOptions {
 
   /** What must be the same at every host, by what it is called in an error, as a fingerprint. */
   public Map<String, String> getChecks() {
-    return Map.copyOf(checks);
+    Map<String, String> own = new TreeMap<>();
+    getAcceptedChecks().forEach((what, fingerprints) -> own.put(what, fingerprints.get(0)));
+    return Map.copyOf(own);
+  }
+
+  /** For each check, the fingerprints that another host may show. The first is the one that this host shows. */
+  @ApiStatus.Internal
+  public Map<String, List<String>> getAcceptedChecks() {
+    Map<String, List<String>> accepted = new TreeMap<>();
+    checks.forEach((what, contents) -> accepted.put(what, identity.accepted().stream()
+        .flatMap(each -> contents.stream().map(content -> each.fingerprint(what + " " + content))).toList()));
+    return accepted;
   }
 
   /**
@@ -170,7 +193,13 @@ public final class ClusterOptions {
    * @param what as in "the other host has another …"
    */
   public ClusterOptions addCheck(String what, String content) {
-    checks.put(what, identity.fingerprint(what + " " + content));
+    return addAcceptingCheck(what, Collections.singletonList(content));
+  }
+
+  /** As {@link #addCheck} with the first content. Other hosts may have any of them, if they accept the first. */
+  @ApiStatus.Internal
+  public ClusterOptions addAcceptingCheck(String what, List<String> contents) {
+    checks.put(what, new ArrayList<>(contents));
     return this;
   }
 }

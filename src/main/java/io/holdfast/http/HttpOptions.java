@@ -4,6 +4,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.value.Keys;
+import io.holdfast.wire.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -36,7 +37,7 @@ public final class HttpOptions {
   /** By default arguments and results have at most 1 MiB. */
   public static final int DEFAULT_BODY_BYTES = 1 << 20;
 
-  final byte[] key; // as it was given: clients of version 0.1 prove it with what is around it
+  SharedKeys keys;
   private final HttpServerOptions server;
   Users users = new Users(UsersFile.EMPTY);
   URI proxy; // null if there is none
@@ -62,10 +63,7 @@ public final class HttpOptions {
    *     White space around a line of text is no part of it
    */
   public HttpOptions(byte[] key) {
-    if (Keys.of(key).length == 0) {
-      throw new IllegalArgumentException("the shared key is empty; use at least one byte, preferably 32 random bytes");
-    }
-    this.key = key.clone();
+    keys = SharedKeys.of(key);
     // A name may have 255 characters, and each up to 9 bytes in an address. Only TLS can say that HTTP/2 is wanted.
     server = new HttpServerOptions().setHost("127.0.0.1").setPort(DEFAULT_PORT).setMaxInitialLineLength(8 << 10)
         .setTracingPolicy(TracingPolicy.IGNORE) // calls have spans of their own, and health checks need none
@@ -84,7 +82,7 @@ public final class HttpOptions {
 
   /** A copy of other options. */
   public HttpOptions(HttpOptions other) {
-    key = other.key;
+    keys = other.keys;
     server = new HttpServerOptions(other.server);
     users = other.users;
     proxy = other.proxy;
@@ -102,6 +100,16 @@ public final class HttpOptions {
     viewMs = other.viewMs;
     longestCallMs = other.longestCallMs;
     loopMs = other.loopMs;
+  }
+
+  /**
+   * Admits clients with this key, too, so that they can move from one key to the other. By default there is none.
+   *
+   * @param key null for none
+   */
+  public HttpOptions setOtherKey(byte[] key) {
+    keys = keys.withOther(key);
+    return this;
   }
 
   /** Sets the address to listen at; port 0 means any free port. Beyond this machine it needs TLS or a proxy. */

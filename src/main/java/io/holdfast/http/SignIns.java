@@ -132,7 +132,7 @@ final class SignIns {
     Handshake.Login proof;
     Principal who;
     try {
-      proof = Handshake.prove(challenge, body, options.key, options.users);
+      proof = Handshake.prove(challenge, body, options.keys, options.users);
       who = proof.claim().isEmpty() ? Principal.TRUSTED : proof.claim().get()
           .proved(Requests.certificate(request), requests.peer(request), () -> end(next))
           .orElseThrow(() -> Handshake.denied(true));

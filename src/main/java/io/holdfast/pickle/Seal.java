@@ -4,6 +4,7 @@ import io.holdfast.value.Keys;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jetbrains.annotations.ApiStatus;
@@ -21,8 +22,9 @@ import org.jetbrains.annotations.ApiStatus;
  * with CPython's own server: give the key only to people whom you would let log in. Nor does it decide which client may
  * read a value.
  *
- * <p>The secret is derived from the shared key, so all hosts of a cluster have the same one, and so does a host that
- * reads a journal later. After a change of the key, values with an old seal become data. Immutable and thread-safe.
+ * <p>The secret is derived from a key, so all hosts of a cluster have the same one, and so does a host that reads a
+ * journal later. That is the shared key, or the one that was it before a change: a seal is a part of its value, so with
+ * another key, an equal value would not find its entry in a dict. Immutable and thread-safe.
  */
 @ApiStatus.Internal
 public final class Seal {
@@ -44,7 +46,12 @@ public final class Seal {
     return new Seal(key, key.length == sharedKey.length ? null : new Seal(sharedKey, null));
   }
 
-  /** The seal that version 0.1 made, for which that white space was a part of the key. Null if there is none. */
+  /** Returns the seal of the first of these keys, exactly as it is. Those of the others are accepted, too. */
+  public static Seal ofFirst(List<byte[]> keys) {
+    return new Seal(keys.get(0), keys.size() == 1 ? null : ofFirst(keys.subList(1, keys.size())));
+  }
+
+  /** The next seal that is accepted, such as that of version 0.1, whose key had its white space. Null for none. */
   Seal former() {
     return former;
   }

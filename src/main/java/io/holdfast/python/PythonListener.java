@@ -60,7 +60,7 @@ final class PythonListener implements Deployable {
     byte[] nonce = new byte[MutualChallenge.NONCE_BYTES];
     RANDOM.nextBytes(nonce);
     PythonConnection connection = new PythonConnection(this, socket,
-        new MutualChallenge(setup.options().key, setup.options().md5, nonce).orKey(setup.options().given));
+        new MutualChallenge(setup.options().keys.admitting(), setup.options().md5, nonce));
     HoldfastException full = setup.limiter().enter();
     if (full == null) {
       connections.add(connection);

@@ -1,6 +1,7 @@
 package io.holdfast.python;
 
 import io.holdfast.value.Keys;
+import io.holdfast.wire.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.net.NetServerOptions;
 import java.nio.file.Path;
@@ -31,8 +32,7 @@ public final class PythonOptions {
   /** What a longer one brings could not be returned in one answer. */
   private static final int MOST_MESSAGE_BYTES = 240 << 20;
 
-  final byte[] key;
-  final byte[] given; // with what is around it: a stock client uses its bytes as they are
+  SharedKeys keys;
   String host = "127.0.0.1";
   int port = DEFAULT_PORT;
   boolean md5 = true;
@@ -51,11 +51,10 @@ public final class PythonOptions {
    *     White space around a line of text is no part of it
    */
   public PythonOptions(byte[] key) {
-    this.key = Keys.of(key);
-    if (this.key.length == 0) {
+    if (Keys.of(key).length == 0) {
       throw new IllegalArgumentException("the authkey is empty; use 32 random bytes");
     }
-    given = key.clone();
+    keys = SharedKeys.of(key);
   }
 
   /**
@@ -69,8 +68,7 @@ public final class PythonOptions {
 
   /** A copy of other options. */
   public PythonOptions(PythonOptions other) {
-    key = other.key;
-    given = other.given;
+    keys = other.keys;
     host = other.host;
     port = other.port;
     md5 = other.md5;
@@ -81,6 +79,27 @@ public final class PythonOptions {
     handshakeMs = other.handshakeMs;
     stallMs = other.stallMs;
     graceMs = other.graceMs;
+  }
+
+  /**
+   * Admits clients with this key, too, so that they can move from one key to the other. By default there is none.
+   *
+   * @param key null for none
+   */
+  public PythonOptions setOtherKey(byte[] key) {
+    keys = keys.withOther(key);
+    return this;
+  }
+
+  /**
+   * Sets the key that seals Python's values; it admits nobody. After a change of the shared key, give the first one
+   * here, so that stored values stay readable.
+   *
+   * @param key null for the shared key, which is the default
+   */
+  public PythonOptions setSealKey(byte[] key) {
+    keys = keys.withSealKey(key);
+    return this;
   }
 
   /** Sets the address to listen at; port 0 means any free port. */

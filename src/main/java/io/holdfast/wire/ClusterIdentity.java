@@ -19,6 +19,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.NamedParameterSpec;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManager;
@@ -27,10 +28,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The TLS identity that all hosts of a cluster derive from their shared secret: the same Ed25519 key and the same
  * certificate. A host trusts this certificate alone, so who does not have the secret can neither connect nor listen.
+ * While the secret is changed, it also trusts that of one other secret.
  */
 public final class ClusterIdentity {
   /** A shorter secret could be guessed. */
@@ -53,14 +56,20 @@ public final class ClusterIdentity {
   private final byte[] secret;
   private final PrivateKey key;
   private final X509Certificate certificate;
+  private final ClusterIdentity other; // accepted too, while the secret is changed; null if there is none
 
   /** @throws IllegalArgumentException if the secret has less than {@value #LEAST_SECRET_BYTES} bytes */
   public ClusterIdentity(byte[] secret) {
+    this(secret, null);
+  }
+
+  private ClusterIdentity(byte[] secret, ClusterIdentity other) {
     if (secret.length < LEAST_SECRET_BYTES) {
       throw new IllegalArgumentException("the secret of a cluster needs at least " + LEAST_SECRET_BYTES + " bytes, not "
           + secret.length);
     }
     this.secret = secret.clone();
+    this.other = other;
     try {
       KeyPair pair = keyPair(hmac(KEY));
       key = pair.getPrivate();
@@ -68,6 +77,18 @@ public final class ClusterIdentity {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Ed25519 is part of every Java", e);
     }
+  }
+
+  /** The same identity, which accepts that of this secret, too. @param otherSecret null for none */
+  @ApiStatus.Internal
+  public ClusterIdentity accepting(byte[] otherSecret) {
+    return new ClusterIdentity(secret, otherSecret == null ? null : new ClusterIdentity(otherSecret));
+  }
+
+  /** This identity, and the other one that it accepts. */
+  @ApiStatus.Internal
+  public List<ClusterIdentity> accepted() {
+    return other == null ? List.of(this) : List.of(this, other);
   }
 
   /** What the secret makes of a text: others with the secret get the same, and nobody learns the secret from it. */
@@ -168,7 +189,7 @@ public final class ClusterIdentity {
     return store;
   }
 
-  /** Proves this identity, and accepts no other. */
+  /** Proves this identity, and trusts as {@link #trustManager} does. */
   public SSLContext sslContext() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -190,11 +211,11 @@ public final class ClusterIdentity {
     }
   }
 
-  /** Accepts this identity and no other. Being extended, it alone decides: the addresses of hosts do not matter. */
+  /** Accepts the secrets of this host and no other. Being extended, it alone decides: addresses do not matter. */
   public TrustManager trustManager() {
     return new X509ExtendedTrustManager() {
       private void check(X509Certificate[] chain) throws CertificateException {
-        if (chain.length == 0 || !chain[0].equals(certificate)) {
+        if (chain.length == 0 || accepted().stream().noneMatch(each -> chain[0].equals(each.certificate))) {
           throw new CertificateException("the other side has another cluster secret");
         }
       }

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,8 +32,8 @@ public final class MutualChallenge {
   private static final Map<String, String> ALGORITHMS = Map.of("md5", "HmacMD5", "sha256", "HmacSHA256", "sha384",
       "HmacSHA384", "sha3_256", "HmacSHA3-256", "sha3_384", "HmacSHA3-384");
 
-  private byte[] key;
-  private byte[] otherKey; // null if there is none
+  private final List<byte[]> keys;
+  private byte[] key; // the one that the other side has proved; the first until then
   private final boolean md5;
   private final byte[] ours;
   private boolean legacy;
@@ -42,15 +43,15 @@ public final class MutualChallenge {
    * @param nonce {@value #NONCE_BYTES} random bytes
    */
   public MutualChallenge(byte[] key, boolean md5, byte[] nonce) {
-    this.key = key;
-    this.md5 = md5;
-    ours = joined(OUR_DIGEST, nonce);
+    this(List.of(key), md5, nonce);
   }
 
-  /** Accepts a proof of this key, too, and then proves the same. */
-  public MutualChallenge orKey(byte[] other) {
-    otherKey = Arrays.equals(key, other) ? null : other;
-    return this;
+  /** Accepts a proof of any of these keys, and then proves the same. */
+  public MutualChallenge(List<byte[]> keys, boolean md5, byte[] nonce) {
+    this.keys = keys;
+    key = keys.get(0);
+    this.md5 = md5;
+    ours = joined(OUR_DIGEST, nonce);
   }
 
   private static byte[] ascii(String text) {
@@ -64,12 +65,13 @@ public final class MutualChallenge {
 
   /** Whether the answer to our challenge proves that the other side has the key. */
   public boolean proves(byte[] answer) {
-    boolean proved = provesKey(answer);
-    if (proved || otherKey == null) {
-      return proved;
+    for (byte[] each : keys) {
+      key = each;
+      if (provesKey(answer)) {
+        return true;
+      }
     }
-    key = otherKey;
-    return provesKey(answer);
+    return false;
   }
 
   private boolean provesKey(byte[] answer) {

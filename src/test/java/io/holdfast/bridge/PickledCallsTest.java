@@ -11,6 +11,7 @@ import io.holdfast.value.ForeignValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.SharedKeys;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clients written in Python may send arguments, and get results, as pickles. */
 class PickledCallsTest extends BridgeHost {
+  private static final PickledValues TRUSTED = PickledValues.ofTrusted(SharedKeys.of(RawClient.KEY));
   /** {@code (os.getcwd(),)}, as a pickle that calls it. */
   private static final String CALLS_A_FUNCTION = base64("\u0080\u0004cos\ngetcwd\n)R\u0085."
       .getBytes(StandardCharsets.ISO_8859_1));
@@ -94,17 +96,17 @@ class PickledCallsTest extends BridgeHost {
   @Test
   void whatAUserSendsNamesNoFunctionForOthers() {
     assertThat(asATrustedClientGetsIt(PickledValues.ofUsers())).isInstanceOf(DictValue.class); // which describes it
-    assertThat(asATrustedClientGetsIt(PickledValues.ofTrusted(RawClient.KEY))).isInstanceOf(ForeignValue.class);
+    assertThat(asATrustedClientGetsIt(TRUSTED)).isInstanceOf(ForeignValue.class);
   }
 
   private static Value asATrustedClientGetsIt(PickledValues sender) {
     Value sent = sender.arguments(CALLS_A_FUNCTION).value(0);
-    return opened(new String(PickledValues.ofTrusted(RawClient.KEY).base64(sent), StandardCharsets.US_ASCII));
+    return opened(new String(TRUSTED.base64(sent), StandardCharsets.US_ASCII));
   }
 
   @Test
   void aReferenceIsAProxy() {
-    PickledValues pickles = PickledValues.ofTrusted(RawClient.KEY);
+    PickledValues pickles = TRUSTED;
     Value reference = new RefValue("jobs", "queue", 7);
     String sent = new String(pickles.base64(Value.tuple(reference)), StandardCharsets.US_ASCII);
     assertThat(pickles.arguments(sent).value(0)).isEqualTo(reference);

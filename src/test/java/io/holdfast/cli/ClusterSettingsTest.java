@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
@@ -41,6 +42,22 @@ class ClusterSettingsTest {
     assertThat(three.awaited(seen(1, false, false))).isEqualTo("waiting for 2 more hosts (1 of 3 is there)…");
     assertThat(three.awaited(seen(2, false, false))).isEqualTo("waiting for 1 more host (2 of 3 are there)…");
     assertThat(three.awaited(seen(3, false, false))).contains("all 3 hosts are there");
+  }
+
+  @Test
+  void aSecondKeyNeedsTheKeyOfTheSealsAndASecondSecretItsLength() throws Exception {
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of(), directory, false);
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    Files.writeString(directory.resolve("short"), "too short");
+    Settings settings = Settings.defaults();
+    settings.override(Setting.OTHER_AUTHKEY_FILE, "secret", "otherAuthkeyFile");
+    assertThatThrownBy(() -> OtherKeys.of(settings, terminal)).hasMessageContaining("give its file as sealKeyFile");
+    settings.override(Setting.CLUSTER_OTHER_SECRET, "short", "cluster.otherSecretFile");
+    assertThatThrownBy(() -> ClusterSettings.of(settings, terminal)).hasMessageContaining("it needs --cluster");
+    settings.override(Setting.CLUSTER, "127.0.0.1:7880", "--cluster");
+    settings.override(Setting.CLUSTER_SECRET, "secret", "--cluster-secret-file");
+    assertThatThrownBy(() -> ClusterSettings.of(settings, terminal)).hasMessageContaining("cluster.otherSecretFile")
+        .hasMessageContaining("at least 16 bytes");
   }
 
   @Test

@@ -78,7 +78,10 @@ public final class HostProcess {
   public HostProcess start() throws IOException {
     List<String> command = HostJvm.commandInCluster("-Xmx" + System.getProperty(HEAP, "256m"));
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
-    command.addAll(List.of("serve", "--http", "off", "--data", data().toString()));
+    command.addAll(List.of("serve", "--data", data().toString()));
+    if (!arguments.contains("--http")) {
+      command.addAll(List.of("--http", "off"));
+    }
     command.addAll(arguments);
     command.addAll(0, prefix);
     Files.createDirectories(directory);

@@ -103,6 +103,12 @@ class ClusterMembersTest {
   }
 
   @Test
+  void aHostWithANewSecretIsRefusedUntilTheOthersAcceptIt() {
+    isRefused(options("the secret of others").setOtherSecret("the secret of them all".getBytes(StandardCharsets.UTF_8)),
+        "cluster secret");
+  }
+
+  @Test
   void aHostWithAnotherSecretIsRefused() {
     isRefused(options("the secret of others"), "cluster secret");
   }

@@ -14,6 +14,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.value.DictValue;
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.SharedKeys;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -42,13 +43,13 @@ class KeysOfOptionsTest {
   @Test
   void whatIsAroundATextIsNoPartOfTheKeyButAllRandomBytesAre() throws Exception {
     Path file = Files.write(directory.resolve("key"), SAVED);
-    assertThat(List.of(new PythonOptions(SAVED), new BridgeOptions(file), new HttpOptions(file),
-        new PythonOptions(file)))
-        .allSatisfy(options -> assertThat(options).extracting("key").isEqualTo(TEXT));
+    assertThat(new PythonOptions(SAVED).keys.admitting()).containsExactly(TEXT, SAVED);
+    assertThat(List.of(new BridgeOptions(file), new HttpOptions(file), new PythonOptions(file)))
+        .allSatisfy(options -> assertThat(options).extracting("keys.key").isEqualTo(TEXT));
     assertThat(List.of(new ClusterOptions("127.0.0.1", 0, SAVED), new ClusterOptions("127.0.0.1", 0, file)))
         .allSatisfy(options -> assertThat(options).extracting("identity.secret").isEqualTo(TEXT));
     assertThat(List.of(new BridgeOptions(RANDOM), new HttpOptions(RANDOM), new PythonOptions(RANDOM)))
-        .allSatisfy(options -> assertThat(options).extracting("key").isEqualTo(RANDOM));
+        .allSatisfy(options -> assertThat(options).extracting("keys.key").isEqualTo(RANDOM));
     assertThat(new ClusterOptions("127.0.0.1", 0, RANDOM)).extracting("identity.secret").isEqualTo(RANDOM);
     assertThatThrownBy(() -> new BridgeOptions("\r\n".getBytes(UTF_8))).hasMessageContaining("is empty");
     assertThatThrownBy(() -> new HttpOptions(directory.resolve("absent"))).hasMessageContaining("absent");
@@ -79,7 +80,7 @@ class KeysOfOptionsTest {
     Function<byte[], Handshake.Login> login = key -> Handshake.prove(challenge, DictValue.of(
         "nonce", Base64.getEncoder().encodeToString(challenge),
         "proof", Base64.getEncoder().encodeToString(AuthProof.client(key, challenge, challenge))),
-        SAVED, new Users(UsersFile.EMPTY));
+        SharedKeys.of(SAVED), new Users(UsersFile.EMPTY));
     assertThat(login.apply(TEXT).key()).isEqualTo(TEXT);
     assertThat(login.apply(SAVED).key()).isEqualTo(SAVED);
     assertThatThrownBy(() -> login.apply(RANDOM)).hasMessageContaining("wrong key");

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The members of the cluster, as Hazelcast sees them. Each member shows fingerprints of what must be the same
  * everywhere, such as the secret. Members with other fingerprints are ignored, and say themselves what is wrong.
- * Thread-safe.
+ * While a key is changed, a member also shows which others it accepts. Thread-safe.
  */
 @ApiStatus.Internal
 public final class ClusterMembers implements Membership {
@@ -34,6 +34,7 @@ public final class ClusterMembers implements Membership {
   private static final Logger log = LoggerFactory.getLogger(ClusterMembers.class);
   private static final String NODE_ID = "__vertx.nodeId";
   private static final String CHECK = "holdfast.check.";
+  private static final String ACCEPTS = "holdfast.accepts.";
   private static final String NAME = "cluster name";
   private static final String SECRET = "cluster secret";
   private static final String VERSION = "version of Holdfast";
@@ -53,11 +54,15 @@ public final class ClusterMembers implements Membership {
 
   /** Has a new member show its fingerprints, and which versions it understands. */
   public static void describe(Config config, ClusterOptions options) {
-    Map<String, String> checks = new TreeMap<>(options.getChecks());
-    checks.put(NAME, options.getName());
-    checks.put(SECRET, options.getIdentity().fingerprint(SECRET));
-    checks.forEach((what, content) ->
-        config.getMemberAttributeConfig().setAttribute(CHECK + what.replace(' ', '-'), content));
+    Map<String, List<String>> checks = new TreeMap<>(options.getAcceptedChecks());
+    checks.put(NAME, List.of(options.getName()));
+    checks.put(SECRET, options.getIdentity().accepted().stream().map(each -> each.fingerprint(SECRET)).toList());
+    checks.forEach((what, accepted) -> {
+      config.getMemberAttributeConfig().setAttribute(CHECK + what.replace(' ', '-'), accepted.get(0));
+      if (accepted.size() > 1) {
+        config.getMemberAttributeConfig().setAttribute(ACCEPTS + what.replace(' ', '-'), String.join(" ", accepted));
+      }
+    });
     config.getMemberAttributeConfig().setAttribute(PROTOCOL, String.valueOf(Protocol.OWN.latest()))
         .setAttribute(LEAST_PROTOCOL, String.valueOf(Protocol.OWN.least()));
   }
@@ -119,23 +124,43 @@ public final class ClusterMembers implements Membership {
     return hazelcast.getCluster().getMembers().stream().allMatch(member -> checks(member).isEmpty());
   }
 
-  /** Why this host does not belong to the oldest member; empty if it does. Others that do not are refused, too. */
+  /**
+   * Why this host does not belong to the older members; empty if it does. One that does not fit the oldest is refused
+   * itself, and does not count. The oldest alone cannot tell, because it may accept two keys.
+   */
   public Optional<String> refusal() {
-    Member oldest = hazelcast.getCluster().getMembers().iterator().next();
-    return difference(oldest).map(other -> "the host at " + oldest.getAddress().getHost() + ":"
-        + oldest.getAddress().getPort() + " has another " + other + "; start this one with the same, or "
-        + (other.equals(VERSION) ? "stop all hosts before you start them with another" : "let it join other hosts"));
+    List<Member> older = hazelcast.getCluster().getMembers().stream().takeWhile(each -> !each.localMember()).toList();
+    return older.stream().filter(member -> member == older.get(0)
+            || otherCheck(older.get(0), member).isEmpty() && protocol(older.get(0)).fits(protocol(member)))
+        .flatMap(member -> difference(member).map(other -> refusal(member, other)).stream()).findFirst();
   }
 
-  /** What the member has that is not the same here. With another secret all is different, so the secret comes first. */
+  private static String refusal(Member member, String other) {
+    return "the host at " + member.getAddress().getHost() + ":" + member.getAddress().getPort() + " has another "
+        + other + "; start this one with the same, or "
+        + (other.equals(VERSION) ? "stop all hosts before you start them with another" : "let it join other hosts");
+  }
+
+  /** What the member has that is not the same here. */
   private Optional<String> difference(Member member) {
-    Map<String, String> own = checks(hazelcast.getCluster().getLocalMember());
-    Map<String, String> others = checks(member);
-    Optional<String> check = Stream.concat(Stream.of(SECRET), own.keySet().stream())
-        .filter(what -> own.containsKey(what) && others.containsKey(what) && !others.get(what).equals(own.get(what)))
-        .findFirst();
-    boolean isPlain = others.isEmpty(); // its program has made its Vert.x itself, so it shows nothing
+    Optional<String> check = otherCheck(hazelcast.getCluster().getLocalMember(), member);
+    boolean isPlain = checks(member).isEmpty(); // its program has made its Vert.x itself, so it shows nothing
     return check.isPresent() || isPlain || Protocol.OWN.fits(protocol(member)) ? check : Optional.of(VERSION);
+  }
+
+  /** What one of the two does not accept of the other. With another secret all is different, so that comes first. */
+  private static Optional<String> otherCheck(Member one, Member another) {
+    Map<String, String> ones = checks(one);
+    Map<String, String> others = checks(another);
+    return Stream.concat(Stream.of(SECRET), ones.keySet().stream())
+        .filter(what -> ones.containsKey(what) && others.containsKey(what) && !others.get(what).equals(ones.get(what))
+            && !(accepts(one, what, others.get(what)) && accepts(another, what, ones.get(what))))
+        .findFirst();
+  }
+
+  private static boolean accepts(Member member, String what, String fingerprint) {
+    String accepted = member.getAttribute(ACCEPTS + what.replace(' ', '-'));
+    return accepted != null && List.of(accepted.split(" ")).contains(fingerprint);
   }
 
   /** The first hosts did not say it. */
