@@ -64,6 +64,11 @@ final class BridgeCall extends Call {
   }
 
   @Override
+  public Source source() {
+    return new Source("bridge", caller().session());
+  }
+
+  @Override
   protected void answered(Value value, HoldfastException why) {
     result = value;
     failure = why;

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.routing.AuditLog;
 import io.holdfast.model.Names;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -156,7 +157,7 @@ final class ServeCommand implements CliCommand {
       terminal.out().println("the configuration is good");
       return Future.succeededFuture(ExitCode.OK);
     }
-    return Server.run(settings, () -> settings(terminal), removed, terminal);
+    return Server.run(settings, () -> settings(terminal), removed, JsonLog.apply(settings, terminal));
   }
 
   private static NamePattern pattern(String name, boolean shared) {
@@ -209,6 +210,9 @@ final class ServeCommand implements CliCommand {
       settings.forget(Setting.AUTHKEY_FILE); // the environment overrides the file
     }
     settings.override(Setting.AUTHKEY_FILE, authkeyFile, "--authkey-file");
+    if (endWithInput && !settings.isGiven(Setting.LOG_LEVELS)) { // its program may never read the log's pipe
+      settings.override(Setting.LOG_LEVELS, List.of(AuditLog.LOGGER + "=off"), "--end-with-input");
+    }
     return settings;
   }
 }

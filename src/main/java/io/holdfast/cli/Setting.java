@@ -127,6 +127,8 @@ enum Setting {
           + "{\"names\": \"shop/*\", \"objects\": 100, \"items\": 50000} or {\"user\": \"ana\", \"bytes\": 1000000}."),
   LOG_LEVELS("logLevels", LogLevels.KIND, List.of(),
       "What is logged, in place of the levels in conf/logback.xml. A level alone is for all of Holdfast."),
+  LOG_FORMAT("logFormat", JsonLog.KIND, "text",
+      "How the log is written: text for people, or json for a collector, with one object in each line."),
   STUCK_DEADLOCK("stuck.deadlockMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.deadlockMs(),
       "Clients that wait for each other for this long are reported as stuck, for example by 'holdfast top'."),
   STUCK_SILENT("stuck.silentMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.silentMs(),

@@ -109,6 +109,11 @@ final class ClientCall extends Call {
   }
 
   @Override
+  public Source source() {
+    return new Source("java", caller().session());
+  }
+
+  @Override
   protected void answered(Value result, HoldfastException failure) {
     calls.lostHolds().tellOverdue();
     if (request.terms().cancel() != null) {

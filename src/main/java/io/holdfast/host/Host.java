@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.access.Principal;
 import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -19,6 +20,7 @@ import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.Partition;
 import io.holdfast.host.objects.StandIns;
+import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.ObjectsAddress;
@@ -163,9 +165,10 @@ public final class Host implements Shareable {
     }
     this.types = types;
     ObjectsInUse inUse = new ObjectsInUse();
+    AuditLog audit = new AuditLog(clock, sessions::find, this::typeOf);
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
         new Time(clock::nowMs, clock::wallMs), sessions, options.getLimits(), heap::isFull, metrics::meter, inUse,
-        new UnfitStates(), this::dropped, this::client);
+        new UnfitStates(), this::dropped, this::client, call -> audit.watch(call, Principal.TRUSTED));
     objects = new LocalObjects(vertx, shared, options.getMaxObjects(), this::countActors);
     objects.setQuotas(options.getQuotas());
     actors = new HostedActors(vertx, shared, objects, directory);
@@ -177,7 +180,7 @@ public final class Host implements Shareable {
         rates, () -> notReady().orElse(null));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
-    router = new Router(objects, actors, directory, service, sessions);
+    router = new Router(objects, actors, directory, service, sessions, audit);
     actors.connect(router, router::read);
     if (directory instanceof ClusterDirectory cluster) {
       cluster.connect(new ClusterDirectory.Parts(router, partition, objects, actors, sessions, this::needed));
@@ -189,6 +192,10 @@ public final class Host implements Shareable {
     chores = List.of(clock.every(SessionTable.SWEEP_EVERY_MS, () -> sweep(rates)),
         clock.every(History.SAMPLE_EVERY_MS, overview::sample),
         clock.every(Math.max(100, anonymousIdleMs / 4), this::dropIdle));
+  }
+
+  private Future<String> typeOf(String name) {
+    return service.find(name).map(HostOperations.Created::type);
   }
 
   private void sweep(CallRates rates) {

@@ -55,6 +55,7 @@ final class Calls {
             allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     request.response().closeHandler(gone -> call.clientGone());
+    call.session = known.session().id();
     known.session().called();
     host.router().call(call, known.who());
     return call;

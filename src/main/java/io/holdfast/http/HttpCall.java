@@ -26,6 +26,9 @@ final class HttpCall extends Call {
   private final Promise<Value> answer = Promise.promise();
   private volatile boolean clientHasGone;
 
+  /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
+  String session;
+
   /** @param longestAnswer in bytes of JSON */
   HttpCall(CallData data, Context context, int longestAnswer) {
     super(data);
@@ -73,6 +76,11 @@ final class HttpCall extends Call {
   /** The answer as JSON. Throws what {@link HttpAnswers#encoded} does. */
   Buffer encoded(Value result) {
     return HttpAnswers.encoded(DictValue.of("result", result), longestAnswer);
+  }
+
+  @Override
+  public Source source() {
+    return new Source("http", session);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.value.Value;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,15 @@ public abstract class Call {
   private volatile Call repeat; // gets the same answer, as does its own repeat; null for none
   private CallSpan span; // null unless it is traced at an object
   private Rescue rescue; // null if nobody takes the call over
+  private Consumer<HoldfastException> witness; // null for nearly all calls
+
+  /**
+   * Where a call has come from, for the log.
+   *
+   * @param session of the client; null if it has none
+   */
+  public record Source(String entrance, String session) {
+  }
 
   /** Takes over calls that their object could not finish, because another host has the object now. */
   public interface Rescue {
@@ -99,6 +109,16 @@ public abstract class Call {
    */
   public boolean confirms() {
     return false;
+  }
+
+  /** Null unless an entrance has made the call. */
+  public Source source() {
+    return null;
+  }
+
+  /** Has the failure, or null for a success, shown to this one before the caller gets it. The first witness stays. */
+  public final void witnessedBy(Consumer<HoldfastException> first) {
+    witness = witness == null ? first : witness;
   }
 
   /** Why the call may not run, although its turn has come; null if it may. Called on the object's context. */
@@ -204,11 +224,21 @@ public abstract class Call {
           each.toConfirm();
         }
         try {
-          each.answered(result, failure);
+          each.deliver(result, failure);
         } catch (RuntimeException | Error bug) { // a caller's own handler may run here: the object goes on without it
           log.error("handling the answer of {} failed", this, bug);
         }
       }
+    }
+  }
+
+  private void deliver(Value result, HoldfastException failure) {
+    try {
+      if (witness != null) {
+        witness.accept(failure);
+      }
+    } finally {
+      answered(result, failure);
     }
   }
 

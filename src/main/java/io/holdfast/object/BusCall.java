@@ -96,6 +96,11 @@ public final class BusCall extends Call {
   }
 
   @Override
+  public Source source() {
+    return new Source("event bus", caller().session());
+  }
+
+  @Override
   protected void answered(Value result, HoldfastException failure) {
     if (failure == null) {
       message.reply(new JsonObject().put("result", tree(result)));

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -81,18 +82,19 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * @param unfit knows the objects whose classes cannot take their states
    * @param drop takes an object out of its host, see {@link ObjectEnvironment#drop}
    * @param clients makes an object a client of others, see {@link ObjectEnvironment#client}
+   * @param atAddress is shown each call that comes straight to an object's address, and so passes no router
    */
   public record ObjectServices(Journal journal, Journal forgetting, Time time, SessionLedger sessions,
       ObjectLimits limits, BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse,
       UnfitStates unfit, Function<ObjectVerticle, Future<Void>> drop,
-      Function<ObjectVerticle, ? extends ObjectClient> clients) {
+      Function<ObjectVerticle, ? extends ObjectClient> clients, Consumer<Call> atAddress) {
 
     /** For objects that are read from a journal, and never called. */
     public static ObjectServices ofNoHost() {
       Journal nowhere = new MemoryJournal(() -> 0);
       return new ObjectServices(nowhere, nowhere, Time.MACHINE, SessionLedger.NONE, new ObjectLimits(), () -> false,
           type -> CallMeter.NONE, new ObjectsInUse(), new UnfitStates(),
-          object -> Future.failedFuture(new Unavailable("no host runs")), object -> null);
+          object -> Future.failedFuture(new Unavailable("no host runs")), object -> null, call -> { });
     }
   }
 
@@ -170,8 +172,10 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   /** Takes calls at its address from now on; its host knows it. */
   public void listen() {
     meter.objects(1);
-    consumer.handler(message -> BusCall.receive(message, message.body(), runtime.name(), nowMs(),
-        call -> shared.sessions().admit(call, () -> dispatch(call))));
+    consumer.handler(message -> BusCall.receive(message, message.body(), runtime.name(), nowMs(), call -> {
+      shared.atAddress().accept(call);
+      shared.sessions().admit(call, () -> dispatch(call));
+    }));
   }
 
   /**

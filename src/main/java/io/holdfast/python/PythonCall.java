@@ -24,6 +24,11 @@ final class PythonCall extends PromisedCall {
     super(CallTarget.of(object), operation, arguments, caller);
   }
 
+  @Override
+  public Source source() {
+    return new Source("python", caller().session());
+  }
+
   /** Ends the call if it waits. Nothing is removed for it from now on: its client does not read the answer. */
   void abandon() {
     abandoned = true;

@@ -49,11 +49,13 @@ public final class Router implements Routes {
   private final HostService hostAlone; // for other nodes
   private final SessionTable sessions;
   private final AccessFilter accessFilter;
+  private final AuditLog audit;
   private volatile boolean opened;
   private volatile boolean closed;
 
   public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
-      SessionTable sessions) {
+      SessionTable sessions, AuditLog audit) {
+    this.audit = audit;
     this.actors = actors;
     this.sessions = sessions;
     this.objects = objects;
@@ -70,7 +72,10 @@ public final class Router implements Routes {
   public void call(Call call, Principal who) {
     if (who == Principal.TRUSTED) {
       call(call);
-    } else if (isBatch(call)) {
+      return;
+    }
+    audit.watch(call, who);
+    if (isBatch(call)) {
       atFirstObject(call, batch -> accessFilter.call(batch, who));
     } else {
       accessFilter.call(call, who);
@@ -79,6 +84,7 @@ public final class Router implements Routes {
 
   @Override
   public void call(Call call) {
+    audit.watch(call, Principal.TRUSTED);
     if (isBatch(call)) {
       atFirstObject(call, batch -> call(batch, host));
     } else {
@@ -294,6 +300,7 @@ public final class Router implements Routes {
 
   public void close() {
     closed = true;
+    audit.endPeriod();
   }
 
   @Override

@@ -1,0 +1,73 @@
+package io.holdfast.cli;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.EncoderBase;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
+
+/** The setting {@code logFormat}: writes each event of the log as one line of JSON, for a collector. */
+final class JsonLog extends EncoderBase<ILoggingEvent> {
+  static final SettingKind KIND = new SettingKind("text or json", "", (node, source) ->
+      node.isTextual() && node.textValue().matches("text|json") ? node.textValue() : null);
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
+
+  /**
+   * Switches all consoles and files of Logback's configuration to JSON, if the settings say so.
+   *
+   * @return the terminal for the host, whose messages go to the log, too
+   */
+  static Terminal apply(Settings settings, Terminal terminal) {
+    if (!settings.text(Setting.LOG_FORMAT).equals("json")
+        || !(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
+      return terminal;
+    }
+    JsonLog encoder = new JsonLog();
+    encoder.setContext(context);
+    encoder.start();
+    context.getLoggerList().forEach(logger -> logger.iteratorForAppenders().forEachRemaining(appender -> {
+      if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
+        stream.setEncoder(encoder);
+      }
+    }));
+    PrintStream logged = new PrintStream(terminal.err()) {
+      @Override
+      public void println(String line) {
+        LoggerFactory.getLogger(Server.class).info("{}", line.replaceFirst("^holdfast: ", ""));
+      }
+    };
+    // not interactive, or the link that signs in would be in the log
+    return new Terminal(terminal.in(), terminal.out(), logged, terminal.environment(), terminal.directory(), false);
+  }
+
+  @Override
+  public byte[] encode(ILoggingEvent event) {
+    JsonObject line = new JsonObject().put("time", TIME.format(event.getInstant()))
+        .put("level", event.getLevel().toString()).put("logger", event.getLoggerName())
+        .put("thread", event.getThreadName()).put("message", event.getFormattedMessage());
+    new TreeMap<>(event.getMDCPropertyMap()).forEach(line.getMap()::putIfAbsent);
+    if (event.getThrowableProxy() != null) {
+      line.put("exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+    }
+    return (line.encode() + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public byte[] headerBytes() {
+    return new byte[0];
+  }
+
+  @Override
+  public byte[] footerBytes() {
+    return new byte[0];
+  }
+}

@@ -1,0 +1,81 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Call;
+import io.holdfast.model.Names;
+import io.holdfast.object.JointTurn;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds in a call what drops, clears or ends something. Every call comes here, so most allocate nothing. */
+final class Acts {
+  private static final Value OPERATION = Value.of("op");
+
+  /** @param subject the name of the object; for an operation of the host, the client or host that it names */
+  record Act(String operation, String subject) {
+  }
+
+  private Acts() {
+  }
+
+  /** Anonymous objects are left out: clients drop them by themselves, all the time. */
+  static List<Act> of(Call call) {
+    String operation = call.operation();
+    String object = call.target().name();
+    if (operation.equals("batch") || operation.equals(JointTurn.OPERATION)) {
+      return mayHaveActs(firstArgument(call)) ? ofBatch(call) : List.of();
+    } else if (!object.isEmpty()) {
+      return isAct(operation) && !Names.isAnonymous(object) ? List.of(new Act(operation, object)) : List.of();
+    }
+    return switch (operation) {
+      case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
+          firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
+      default -> List.of();
+    };
+  }
+
+  private static boolean isAct(String operation) {
+    return switch (operation) {
+      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe" -> true;
+      default -> false;
+    };
+  }
+
+  private static Value firstArgument(Call call) {
+    return call.arguments().size() == 0 ? null : call.arguments().value(0);
+  }
+
+  /** A batch is read twice only if this cannot rule out an act by the names of its operations. */
+  private static boolean mayHaveActs(Value batch) {
+    List<Value> calls = batch instanceof ListValue list ? list.items()
+        : batch instanceof TupleValue tuple ? tuple.items() : null;
+    if (calls == null) {
+      return true;
+    }
+    for (Value each : calls) {
+      if (!(each instanceof DictValue one && one.entries().get(OPERATION) instanceof StringValue operation)
+          || isAct(operation.value())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Act> ofBatch(Call call) {
+    String object = call.target().name();
+    try {
+      Stream<Act> all = object.isEmpty() || call.operation().equals(JointTurn.OPERATION)
+          ? JointTurn.callsOf(call.arguments()).stream().map(one -> new Act(one.op(), one.object()))
+          : ObjectOperations.callsOfBatch(call.arguments()).stream().map(one -> new Act(one.op(), object));
+      return all.filter(act -> isAct(act.operation()) && !Names.isAnonymous(act.subject())).toList();
+    } catch (HoldfastException malformed) {
+      return List.of(); // it is refused where it would run
+    }
+  }
+}
