@@ -17,7 +17,7 @@ def main(python: str, bridge: str, key: bytes, number: int) -> None:
     manager.connect()
     stock = manager.stock()  # type: ignore[attr-defined]
     stock[uuid.SafeUUID.safe, number] = argparse.Namespace(number=number)
-    with holdfast.Manager(bridge, authkey=key) as own:
+    with holdfast.Manager(bridge, authkey=key, instances=True) as own:
         for entries in stock, own.named("stock").dict():
             print(*[entries[uuid.SafeUUID.safe, each].number for each in range(number + 1)])
 

@@ -10,7 +10,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.TreeMap;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The setting {@code logFormat}: writes each event of the log as one line of JSON, for a collector. */
@@ -39,6 +44,9 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
         stream.setEncoder(encoder);
       }
     }));
+    Logger ofJava = Logger.getLogger("");
+    List.of(ofJava.getHandlers()).forEach(ofJava::removeHandler);
+    ofJava.addHandler(new FromJavaLogging());
     PrintStream logged = new PrintStream(terminal.err()) {
       @Override
       public void println(String line) {
@@ -47,6 +55,19 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
     };
     // not interactive, or the link that signs in would be in the log
     return new Terminal(terminal.in(), terminal.out(), logged, terminal.environment(), terminal.directory(), false);
+  }
+
+  /** Some libraries, such as OpenTelemetry, use Java's own logging, which would write plain text in between. */
+  private static final class FromJavaLogging extends ConsoleHandler {
+    @Override
+    public void publish(LogRecord event) {
+      var log = LoggerFactory.getLogger(String.valueOf(event.getLoggerName()));
+      if (event.getLevel().intValue() >= Level.WARNING.intValue()) {
+        log.warn(getFormatter().formatMessage(event), event.getThrown());
+      } else {
+        log.info(getFormatter().formatMessage(event), event.getThrown());
+      }
+    }
   }
 
   @Override

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 class JsonLogIT {
   private static final String KEY = "the key that clients share";
-  private static final String ANAS_KEY = "the key of the user ana";
+  private static final String ANAS_KEY = "the-key-of-the-user-ana";
 
   @TempDir
   Path directory;

@@ -86,6 +86,20 @@ class VoterConnectionTest {
   }
 
   @Test
+  void votersWithTwoSecretsHearEachOtherIfEachAcceptsTheOther() throws IOException {
+    byte[] old = "the secret of this cluster".getBytes(StandardCharsets.UTF_8);
+    byte[] next = "the next secret of this cluster".getBytes(StandardCharsets.UTF_8);
+    client = new VoterClient(() -> listener.address(), new ClusterIdentity(next).accepting(old).sslContext(),
+        nanos::get);
+    assertThatThrownBy(() -> assertEchoes(1)).isInstanceOf(IOException.class);
+    listener.close();
+    listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0),
+        new ClusterIdentity(old).accepting(next).sslContext(), nanos::get,
+        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFrom(request.body()))), closed::add);
+    assertEchoes(1);
+  }
+
+  @Test
   void silentStrangersDisplaceEachOtherAndNoVoter() throws IOException {
     assertEchoes(1);
     List<Socket> strangers = new ArrayList<>();
