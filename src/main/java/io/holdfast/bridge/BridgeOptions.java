@@ -3,7 +3,7 @@ package io.holdfast.bridge;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.value.Keys;
-import io.holdfast.wire.SharedKeys;
+import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;

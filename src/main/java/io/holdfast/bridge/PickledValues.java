@@ -18,9 +18,9 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.RefValue;
+import io.holdfast.value.SharedKeys;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.SharedKeys;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -57,7 +57,7 @@ final class PickledValues {
 
   /** For clients that have the shared key: what names a class or function reaches other Python programs as such. */
   static PickledValues ofTrusted(SharedKeys keys) {
-    return new PickledValues(keys.seal());
+    return new PickledValues(Seal.ofFirst(keys.sealing()));
   }
 
   /** For users. What they send is data for everybody, because no one else accepts their seal. */

@@ -7,7 +7,7 @@ import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
-import io.holdfast.wire.SharedKeys;
+import io.holdfast.value.SharedKeys;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

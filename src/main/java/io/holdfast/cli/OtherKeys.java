@@ -1,6 +1,6 @@
 package io.holdfast.cli;
 
-import io.holdfast.wire.SharedKeys;
+import io.holdfast.value.SharedKeys;
 
 /**
  * The keys that a host has besides the shared one, during and after a change of that.

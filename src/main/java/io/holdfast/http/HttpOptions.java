@@ -4,7 +4,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.value.Keys;
-import io.holdfast.wire.SharedKeys;
+import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;

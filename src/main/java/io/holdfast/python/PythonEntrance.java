@@ -81,7 +81,7 @@ public final class PythonEntrance {
     PythonCalls objects = new PythonCalls(host);
     ObjectTable table = new ObjectTable(host.nodeId(), objects, clock::nowMs);
     Typeids typeids = new Typeids(objects, table, new ActorTypes(host), options.templates);
-    Seal seal = options.keys.seal();
+    Seal seal = Seal.ofFirst(options.keys.sealing());
     ConnectionLimiter limiter = new ConnectionLimiter(LOG, "limits.python.connections", options.connections,
         options.strangers, clock::nowMs);
     PythonSetup setup = new PythonSetup(host, options, clock, limiter, seal, objects, table, typeids,

@@ -1,7 +1,7 @@
 package io.holdfast.python;
 
 import io.holdfast.value.Keys;
-import io.holdfast.wire.SharedKeys;
+import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.net.NetServerOptions;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
-package io.holdfast.wire;
+package io.holdfast.value;
 
-import io.holdfast.pickle.Seal;
-import io.holdfast.value.Keys;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -55,10 +53,6 @@ public final class SharedKeys {
   /** The keys whose seals are genuine. The first makes the new ones. */
   public List<byte[]> sealing() {
     return forms(ofSeals, key, other);
-  }
-
-  public Seal seal() {
-    return Seal.ofFirst(sealing());
   }
 
   private static List<byte[]> forms(byte[]... keys) {
