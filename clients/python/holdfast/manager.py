@@ -6,7 +6,7 @@ from ._operations import HostOperations
 from .actor_names import Key, actor_at
 from .calls import guarded
 from .errors import BadArguments, Denied
-from .keys import given_key, trimmed
+from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .locks import WORKERS, acting_barrier
 from .objects import Objects
 from .options import given as given_options, lifetime
@@ -146,7 +146,7 @@ class Manager(Registry, _Objects):
         @param patience: how many seconds calls wait while no host answers
         @param instances: whether instances of any class are opened. To open one runs code of that class: say True only
             if you trust everybody who has the host's key. By default only for a host that this program has started
-        @param name: what the host shows to people; by default the name of the program's file
+        @param name: what the host shows to people; by default the program's file and its process id
         @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs
             for longer, it loses its locks after the lease. Not for programs with long calls of native code, which may
             stop all threads
@@ -206,10 +206,9 @@ class Manager(Registry, _Objects):
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> Any:
         """A pool whose tasks run in the workers that are attached to the host. A private host starts its own."""
         from .pool import Pool
-        made = Pool(self._line, processes, initializer, initargs, maxtasksperchild)
         if self._host is not None:
-            self._host.work(processes)
-        return made
+            self._host.work(processes)  # which may fork: before the pool has threads
+        return Pool(self._line, processes, initializer, initargs, maxtasksperchild)
 
     def batch(self, guard: Optional["Watched"] = None) -> Together:
         """Runs calls of several objects together, all or none; see Together. `guard` is a lock that the program holds:
@@ -242,8 +241,3 @@ class Manager(Registry, _Objects):
 
     def __exit__(self, *error: Any) -> None:
         self.shutdown()
-
-
-def key_of(given: Union[None, bytes, str]) -> bytes:
-    """The key that was given, or the one that this machine has for its host."""
-    return trimmed(given_key(given))

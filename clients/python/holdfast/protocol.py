@@ -16,6 +16,7 @@ from .errors import (BY_CODE, Denied, HoldfastError, NoSuchObject, ObjectGone, R
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
+from .versions import explained
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -215,6 +216,7 @@ class Session:
         self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
         self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
+        self.server = ""  # what the host calls itself
         self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
@@ -332,8 +334,11 @@ class Session:
     def _error(self, frame: Dict[str, Any]) -> Any:
         error = frame.get("error") or {}
         arguments = from_json(error.get("arguments") or [])
-        return error_of(str(error.get("code")), str(error.get("type")), str(error.get("message", frame.get("message"))),
-                        tuple(arguments), str(error.get("stack") or ""), self.opener.instance(error.get("instance")))
+        code, message = str(error.get("code")), str(error.get("message", frame.get("message")))
+        if code in ("BadArguments", "NoSuchOperation"):
+            message = explained(message, self.server)
+        return error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
+                        self.opener.instance(error.get("instance")))
 
     def value(self, body: Dict[str, Any]) -> Any:
         """The result in the body of an answer."""
@@ -362,6 +367,11 @@ class Session:
         """The program takes no more answers."""
         self.over, self.last_floor = True, min((*self.pending, *self.kept, self.last + 1))
 
+    def take_over(self, ended: "Session") -> None:
+        """This one will say the goodbye of that one."""
+        self.id, self.secret, self.last = ended.id, ended.secret, ended.last_floor - 1
+        self.unheard.extend(ended.unheard)
+
     def unheard_again(self) -> bytes:
         """The confirmations that may have been lost with the last connection."""
         return b"".join(received(number) for number, _ in list(self.unheard))
@@ -378,7 +388,8 @@ class Session:
         wish: Dict[str, Any] = {
             "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True,
             "lease": int(settings.lease * 1000),
-            "language": "python", "name": settings.name or os.path.basename(sys.argv[0] or "python")[:255],
+            "language": "python",
+            "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if settings.idle is not None:
             wish["idle"] = int(settings.idle * 1000)
@@ -394,7 +405,7 @@ class Session:
             raise Denied("what listens at this address does not have the key: it is not your host")
         resumed = bool(welcome["resumed"])
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
-        self.confirms = bool(welcome.get("confirms"))
+        self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0

@@ -18,10 +18,12 @@ from .outages import tell
 from .processes import close_at_exit, connections
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
-from .streams import QUIET_S, Plain, Tls, readable
+from .streams import QUIET_S, Plain, readable, stream_of
 from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
+ONE_READ = (READ_BYTES,)
+TELLING: List[bytes] = []  # as Connection.pause: a callback runs
 CONNECT_S = 5.0
 LONGEST_PAUSE_S = 1.0  # between two attempts to reach a host
 LASTS_S = 2.0  # after so long, an outage is worth a line in the program's log
@@ -46,8 +48,11 @@ class Connection:
         self.session = Session(self.settings, self.opener)
         self.frames = Frames()
         self.stream: Optional[Plain] = None
-        self.sending = threading.Lock()  # guards the session's numbers, and what is written
+        self.sending: Any = threading.RLock()  # guards the session's numbers, and what is written
         self.reading: Any = threading.RLock()  # who has it reads for all
+        # Not None while the thread that reads is between two frames: in a callback, or in recv(), which fills the list
+        self.pause: Optional[List[bytes]] = None
+        self.spare: Optional[Connection] = None  # for calls that interrupt another one
         self.waiting: Deque[Call] = deque()  # of those who would read next
         self.dropped: Deque[Tuple[int, str]] = deque()  # objects whose last proxy has gone
         self.orphans: Deque[Orphan] = deque()  # what threads held when they ended
@@ -79,6 +84,8 @@ class Connection:
 
     def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None, life: int = 0) -> Any:
         """Calls an operation and waits for its result."""
+        if self._is_interrupted():
+            return self._spare_for(rest).call(prefix, op, rest, timeout, life)
         call = Call(prefix, op, rest, timeout, life)
         try:
             self._start(call)
@@ -90,10 +97,14 @@ class Connection:
     def start(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None,
               callback: Optional[Callable[[Call], None]] = None) -> Call:
         """Sends a call, or leaves it to the thread that connects again."""
+        self._refuse_if_interrupted()
         call = Call(prefix, op, rest, timeout)
         if callback is not None:
             call.claim, call.callback = [None], callback
-            self.keeper.count(promises=1)
+            if not self.keeper.count(promises=1):
+                self.keeper.count(promises=-1)
+                raise RuntimeError("%s did not run: its answer needs a thread, and Python starts no more. Make this "
+                                   "call before the main thread ends" % call)
         try:
             self._start(call)
         except BaseException:
@@ -151,6 +162,7 @@ class Connection:
 
     def start_all(self, calls: List[Call]) -> None:
         """Sends several calls at once."""
+        self._refuse_if_interrupted()
         if self.closed:
             raise Unavailable("this manager is closed")
         while calls and len(self.session.pending) + len(calls) >= self.session.most_calls - 8:
@@ -207,6 +219,7 @@ class Connection:
 
     def result(self, call: Call) -> Any:
         """Waits for the result of a call that was started."""
+        self._refuse_if_interrupted()
         try:
             return self._result(call)
         except BaseException:
@@ -239,6 +252,37 @@ class Connection:
                 self.keeper.count(promises=1)  # until there is a connection
                 self.owing = True
 
+    # ---------------------------------------------------------------- calls within calls
+
+    def _is_interrupted(self) -> bool:
+        """Whether this thread is in the middle of a frame. Then the caller is a signal handler, a finalizer or a
+        handler of the log, and the connection cannot go on before it has returned."""
+        if self.sending._is_owned() or self.keeper.lock._is_owned():
+            return True
+        if not self.reading._is_owned() or self.pause is TELLING:
+            return False
+        return self.pause != [] or self.stream is None or not self.stream.waits
+
+    def _refuse_if_interrupted(self) -> None:
+        if self._is_interrupted():
+            raise RuntimeError("this call did not run: a signal handler or finalizer has interrupted another call of "
+                               "the manager. There, use no lock, pipeline or pool; set an Event, and act on it outside")
+
+    def _spare_for(self, rest: str) -> "Connection":
+        """Another connection. It has a session of its own, so it is of no use for locks."""
+        if self.closed:
+            raise Unavailable("this manager is closed")
+        if ',"holder":' in rest:
+            self._refuse_if_interrupted()
+        if self.spare is None:
+            self.spare = Connection(self.settings._replace(idle=None), self.opener)
+        return self.spare
+
+    def _end_pause(self, pause: Optional[List[bytes]]) -> None:
+        """A signal handler has read in place of its thread, perhaps the answer for which that goes on to wait."""
+        if pause is not TELLING and not self.session.pinged:
+            self._ping_now()
+
     # ---------------------------------------------------------------- who reads
 
     def _wait(self, call: Call, until: Optional[float]) -> None:
@@ -256,18 +300,23 @@ class Connection:
     def _read_for(self, call: Call, until: Optional[float]) -> bool:
         """Reads for all threads until this call is answered. @return false if another thread reads"""
         taken: List[bool] = []
+        pause = None
         try:
             taken.extend(map(self.reading.acquire, AT_ONCE))  # as _take does
             if not taken[0]:
                 return False
+            pause, self.pause = self.pause, None
             while not call.done:
-                self._step()
+                self._step(call.deadline)
                 self._look(call)
                 if until is not None and time.monotonic() > until:
                     break
+            if pause is not None:
+                self._end_pause(pause)
             return True
         finally:
             if True in taken:
+                self.pause = pause
                 self.reading.release()
                 if self.waiting:
                     self._next()
@@ -275,13 +324,18 @@ class Connection:
     def _while_reading(self, work: Callable[[], None], timeout: float = 0) -> bool:
         """Does this as the thread that reads. @return false if another thread does not make room for it in time"""
         taken: List[bool] = []
+        pause = None
         try:
             if not _take(self.reading, taken, timeout):
                 return False
+            pause, self.pause = self.pause, None
             work()
+            if pause is not None:
+                self._end_pause(pause)
             return True
         finally:
             if True in taken:
+                self.pause = pause
                 self.reading.release()
                 if self.waiting:
                     self._next()
@@ -307,14 +361,14 @@ class Connection:
                 call.over = True
                 raise type(why)(*why.args)  # one for each thread
 
-    def _step(self) -> None:
+    def _step(self, deadline: Optional[float] = None) -> None:
         """Reads once, or tries to connect. By the thread that has `reading`."""
         if self.told:
             self._tell()
             return
         stream = self.stream
         if stream is None:
-            self._connect()
+            self._connect(deadline)
         elif self.probing and not self.session.pinged:
             self._go_on(stream)
         else:
@@ -325,20 +379,30 @@ class Connection:
     def _tell(self) -> None:
         while self.told:
             try:
-                self.told.popleft()()
+                told = self.told.popleft()
+                self.pause = TELLING
+                told()
             except Exception:  # a callback's own; the thread is needed by others
                 sys.excepthook(*sys.exc_info())
+            finally:
+                self.pause = None
 
     def _read(self, stream: Plain) -> None:
         whole = False  # what was received and not handled is lost, for example by a KeyboardInterrupt
         try:
+            got: List[bytes] = []
             try:
-                data = stream.recv(READ_BYTES)
+                self.pause = got
+                got.extend(map(stream.recv, ONE_READ))  # in one step: no signal handler runs between the two
             except (BlockingIOError, TimeoutError, socket.timeout):
+                self.pause = None
                 whole = self._quiet()
                 return
             except OSError:
                 return
+            finally:
+                self.pause = None
+            data = got[0]
             if data:
                 self.heard = time.monotonic()
                 for frame in self.frames.feed(data):
@@ -377,11 +441,19 @@ class Connection:
         return time.monotonic() - max(self.heard, self.session.pinged) < self._silence()
 
     def _ping(self) -> None:
-        if self.session.should_ping(self._silence()) and not self.sending.locked():
-            with self.sending:
-                if self.stream is not None:
-                    self.session.pinged = time.monotonic()
-                    self._send(self.stream, PING)
+        if self.session.should_ping(self._silence()):
+            self._ping_now()
+
+    def _ping_now(self) -> None:
+        """Unless something else is being sent."""
+        taken: List[bool] = []
+        try:
+            if not self.sending._is_owned() and _take(self.sending, taken) and self.stream is not None:
+                self.session.pinged = time.monotonic()
+                self._send(self.stream, PING)
+        finally:
+            if True in taken:
+                self.sending.release()
 
     def _silence(self) -> float:
         """After so long without a sign of life the connection is given up."""
@@ -417,8 +489,8 @@ class Connection:
             stream.end()
             stream.close()
 
-    def _connect(self) -> None:
-        """Tries one address, after a pause if others have failed."""
+    def _connect(self, deadline: Optional[float] = None) -> None:
+        """Tries one address, after a pause if others have failed. @param deadline: of the call that waits for it"""
         if self.attempts >= len(self.settings.addresses):
             time.sleep(min(LONGEST_PAUSE_S, self.tick, 0.02 * 2 ** (self.attempts - 1)) * random.uniform(0.5, 1))
         if self.closed and not self.leaving:
@@ -435,11 +507,12 @@ class Connection:
         address = self.settings.addresses[self.turn % len(self.settings.addresses)]
         self.turn += 1
         made = None
+        longest = HANDSHAKE_S if deadline is None else min(HANDSHAKE_S, max(self.tick, deadline - time.monotonic()))
         try:
-            made = socket.create_connection(address, CONNECT_S)
+            made = socket.create_connection(address, min(CONNECT_S, longest))
             if self.settings.tls is not None:
                 made = self.settings.tls.wrap_socket(made, server_hostname=address[0])
-            resumed = self._introduce(made)
+            resumed = self._introduce(made, longest)
         except Denied as error:
             self.refusal = error
             if made is not None:
@@ -454,7 +527,7 @@ class Connection:
             if made is not None:
                 made.close()
             raise
-        self._connected((Plain if self.settings.tls is None else Tls)(made, self.tick), resumed)
+        self._connected(stream_of(made, self.tick, self.settings.tls is not None), resumed)
         close_at_exit()
         if not resumed and self.session.begun > 1 and not self.closed:
             tell("%s no longer has the session of this program; what the program held is lost", self.settings)
@@ -463,8 +536,8 @@ class Connection:
         if self.closed and not self.leaving and self.stream is not None:  # meanwhile, by another thread
             self._broken(self.stream)
 
-    def _introduce(self, made: socket.socket) -> bool:
-        made.settimeout(min(HANDSHAKE_S, max(self.settings.patience, self.tick)))
+    def _introduce(self, made: socket.socket, longest: float) -> bool:
+        made.settimeout(min(longest, max(self.settings.patience, self.tick)))
         steps = self.session.handshake()
         frames: Frames = Frames()
         try:
@@ -551,6 +624,10 @@ class Connection:
     def cancel(self, call: Call) -> None:
         """Asks the host to cancel a call. The call itself says whether that was in time."""
         call.abandoned = True  # if there is no connection now, the next one hears of it
+        if self._is_interrupted():
+            if self.stream is not None:
+                self.stream.end()
+            return
         with self.sending:
             if self.stream is not None and not call.done:
                 self._send(self.stream, cancel(call))
@@ -589,6 +666,7 @@ class Connection:
         """Gives back a lock. If the host does not answer, that goes on in the background.
 
         @raises NotOwner: when the program had lost it before"""
+        self._refuse_if_interrupted()
         session, call = self.session, Call(prefix, op, rest, None, life)
         call.errand = True
         ident, late = session.id, session.id is None or session.may_have_ended()
@@ -673,12 +751,18 @@ class Connection:
         if self.closed:
             return
         self.closed = True
-        with self.sending:
+        if self.spare is not None:
+            self.spare.close()
+        interrupted = self._is_interrupted()
+        with contextlib.nullcontext() if interrupted else self.sending:
             self.session.end()
         for call in self.session.unanswered():
             self.session.settle(call)
             call.error = (Unknown if call.sent else Unavailable)("%s: this manager was closed" % call)
             self._answered(call)
+        if interrupted:
+            self._leave_elsewhere()
+            return
         until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
 
         def leave() -> None:
@@ -692,6 +776,14 @@ class Connection:
         stream = self.stream
         if stream is not None:
             self._broken(stream)
+
+    def _leave_elsewhere(self) -> None:
+        """Has another connection take over the session, and end it."""
+        other = Connection(self.settings._replace(idle=None), self.opener)
+        other.session.take_over(self.session)
+        other.close()
+        if self.stream is not None:
+            self.stream.end()
 
     def _leave(self, until: float) -> None:
         """Says goodbye, if necessary on a new connection: the host may not have heard it on the last one."""

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ final class ServeInput {
     input.read();
     input.requireTypesOfObjects();
     input.attempt(input::requireDataDirectory);
+    input.watchSpelling(settings::warn);
     input.withoutProblems();
   }
 
@@ -84,6 +86,14 @@ final class ServeInput {
 
   Optional<UsersReload> users() {
     return users;
+  }
+
+  /** Warns of misspelt permissions, now and whenever the file of users has changed. */
+  void watchSpelling(Consumer<String> warn) {
+    users.ifPresent(reload -> {
+      PermissionSpelling spelling = new PermissionSpelling(types(), actors.types());
+      reload.watch(file -> spelling.warnings(file, settings.text(Setting.ACCESS_USERS)).forEach(warn));
+    });
   }
 
   private void attempt(Runnable step) {
@@ -126,7 +136,16 @@ final class ServeInput {
     tryDeclarations();
     attempt(() -> AuthKey.check(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE),
         terminal.resolve(settings.text(Setting.DATA))));
+    attempt(() -> Optional.of(OtherKeys.of(settings, terminal)));
     users = attempt(() -> Optional.ofNullable(settings.text(Setting.ACCESS_USERS)).map(this::openUsers));
+    warnOfTilde(settings.text(Setting.DATA));
+  }
+
+  private void warnOfTilde(String data) {
+    if (Terminal.beginsAtHome(data) && terminal.resolve(data).startsWith(terminal.directory().resolve("~"))) {
+      settings.warn(settings.source(Setting.DATA) + ": uses " + UsageException.shown(terminal.resolve(data))
+          + ", because a directory named ~ exists there; to use the home directory, stop the host and move the data");
+    }
   }
 
   private void readTls(TlsFiles files) {
@@ -315,8 +334,9 @@ final class ServeInput {
           + Stream.of(others).map(Setting::key).collect(Collectors.joining(" and ")) + " as well");
     }
     if (!Files.isReadable(terminal.resolve(file))) {
-      throw UsageException.unusable(settings.source(setting), file,
-          "no such file, or it cannot be read; give a PEM file");
+      throw UsageException.unusable(settings.source(setting), file, Files.exists(terminal.resolve(file))
+          ? "permission denied; let the user or the group of the host read it"
+          : "no such file, or it cannot be read; give a PEM file");
     }
   }
 

@@ -43,6 +43,11 @@ enum Setting {
   AUTHKEY_FILE("authkeyFile", SettingKind.optionalText(), null,
       "The file with the key that clients share. White space around it is ignored. Null: the variable "
           + "HOLDFAST_AUTHKEY, or else the file authkey in the data directory, which the first start creates."),
+  OTHER_AUTHKEY_FILE("otherAuthkeyFile", SettingKind.optionalText(), null,
+      "The file with a second key that admits clients, while the key is changed. Needs sealKeyFile."),
+  SEAL_KEY_FILE("sealKeyFile", SettingKind.optionalText(), null,
+      "The file with the key that seals stored Python values; it admits nobody. After a change of the key, this is "
+          + "the first one. Null: the key that clients share."),
   DECLARE("declare", SettingKind.texts(), List.of(),
       "Objects to create at the start if they do not exist: NAME=TYPE[,option=value…]. For Python clients also "
           + "typeids with arguments: get_queue({0})=TYPE for one object per argument, AioQueue()=TYPE for a new "
@@ -77,6 +82,8 @@ enum Setting {
   CLUSTER_SECRET("cluster.secretFile", SettingKind.optionalText(), null,
       "The file with the secret that all hosts of the cluster share, of at least 16 bytes. White space around it is "
           + "ignored."),
+  CLUSTER_OTHER_SECRET("cluster.otherSecretFile", SettingKind.optionalText(), null,
+      "The file with a second secret that other hosts may have, while the secret is changed."),
   CLUSTER_CONFIG("cluster.configFile", SettingKind.optionalText(), null,
       "A Hazelcast configuration, for networks where hosts find each other in another way, such as Kubernetes. Null: "
           + "they connect to the addresses of join."),
@@ -126,6 +133,8 @@ enum Setting {
           + "{\"names\": \"shop/*\", \"objects\": 100, \"items\": 50000} or {\"user\": \"ana\", \"bytes\": 1000000}."),
   LOG_LEVELS("logLevels", LogLevels.KIND, List.of(),
       "What is logged, in place of the levels in conf/logback.xml. A level alone is for all of Holdfast."),
+  LOG_FORMAT("logFormat", JsonLog.KIND, "text",
+      "How the log is written: text for people, or json for a collector, with one object in each line."),
   STUCK_DEADLOCK("stuck.deadlockMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.deadlockMs(),
       "Clients that wait for each other for this long are reported as stuck, for example by 'holdfast top'."),
   STUCK_SILENT("stuck.silentMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.silentMs(),

@@ -7,7 +7,6 @@ import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallSpan;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -82,15 +82,17 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * @param unfit knows the objects whose classes cannot take their states
    * @param drop takes an object out of its host, see {@link ObjectEnvironment#drop}
    * @param clients makes an object a client of others, see {@link ObjectEnvironment#client}
+   * @param atAddress is shown each call that comes straight to an object's address, and so passes no router
    */
   public record ObjectServices(Journal journal, Journal forgetting, Time time, SessionLedger sessions,
       ObjectLimits limits, BooleanSupplier shortOfMemory, Function<ObjectType, CallMeter> meters, ObjectsInUse inUse,
       UnfitStates unfit, Function<ObjectVerticle, Future<Void>> drop,
-      Function<ObjectVerticle, ? extends ObjectClient> clients) {
+      Function<ObjectVerticle, ? extends ObjectClient> clients, Consumer<Call> atAddress) {
 
     /** The same for the durable objects of one partition. */
     public ObjectServices with(Journal log, SessionLedger ledger, BooleanSupplier isShort) {
-      return new ObjectServices(log, forgetting, time, ledger, limits, isShort, meters, inUse, unfit, drop, clients);
+      return new ObjectServices(log, forgetting, time, ledger, limits, isShort, meters, inUse, unfit, drop, clients,
+          atAddress);
     }
 
     /** For objects that are read from a journal, and never called. */
@@ -98,7 +100,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
       Journal nowhere = new MemoryJournal(() -> 0);
       return new ObjectServices(nowhere, nowhere, Time.MACHINE, SessionLedger.NONE, new ObjectLimits(), () -> false,
           type -> CallMeter.NONE, new ObjectsInUse(), new UnfitStates(),
-          object -> Future.failedFuture(new Unavailable("no host runs")), object -> null);
+          object -> Future.failedFuture(new Unavailable("no host runs")), object -> null, call -> { });
     }
   }
 
@@ -176,8 +178,10 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   /** Takes calls at its address from now on; its host knows it. */
   public void listen() {
     meter.objects(1);
-    consumer.handler(message -> BusCall.receive(message, message.body(), runtime.name(), nowMs(),
-        call -> shared.sessions().admit(call, () -> dispatch(call))));
+    consumer.handler(message -> BusCall.receive(message, message.body(), runtime.name(), nowMs(), call -> {
+      shared.atAddress().accept(call);
+      shared.sessions().admit(call, () -> dispatch(call));
+    }));
   }
 
   /**
@@ -223,8 +227,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
-    if (call.data().trace() != null && context.tracer() != null) {
-      call.tracedBy(new CallSpan(context, runtime.type().name(), call, System::nanoTime));
+    if (call.data().trace() != null) {
+      ContextLoop.trace(context, call, runtime.type());
     }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));

@@ -7,15 +7,18 @@ import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +66,63 @@ class HandwrittenInputTest {
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.err()).isEmpty();
     assertThat(directory.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void wrongQuotesAreNamed() throws Exception {
+    assertThat(check("""
+        {"limits": {"objects": "5000", "sessions": "many", "bridge": {"stallMs": "60000"}}, "inMemory": "true",
+         "quotas": [{"names": "*", "items": "7"}], "data": 2024}
+        """).err()).satisfiesExactlyInAnyOrder(
+        line -> assertThat(line).contains("limits.objects").endsWith(", without quotes"),
+        line -> assertThat(line).contains("limits.sessions").doesNotContain("quotes"),
+        line -> assertThat(line).contains("stallMs").endsWith(", without quotes"),
+        line -> assertThat(line).contains("inMemory").endsWith("use true or false, without quotes"),
+        line -> assertThat(line).contains("quotas: items").endsWith(", without quotes"),
+        line -> assertThat(line).contains("data").endsWith("use text, in double quotes"));
+  }
+
+  @Test
+  void aTildeIsTheHomeDirectoryUnlessAnEarlierVersionHasPutDataBelowIt() throws Exception {
+    Path home = Files.createDirectory(directory.resolve("home"));
+    Files.writeString(home.resolve("key"), "a key");
+    Files.writeString(home.resolve("holdfast"), "no directory");
+    Files.writeString(home.resolve("h.json"), "{\"data\": \"~/holdfast\"}");
+    String[] check = {"serve", "--check", "--config=~/h.json", "--authkey-file=~/key"};
+    Map<String, String> environment = Map.of("HOME", home.toString());
+    assertThat(CommandRun.run(directory, environment, check).onlyError()).contains("home/holdfast' is not a directory");
+
+    Files.createDirectories(directory.resolve("~/holdfast"));
+    Ended ended = CommandRun.run(directory, environment, check);
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.onlyError()).contains("/~/holdfast'", "move the data");
+  }
+
+  private Ended checkPermissions(String permissions) throws Exception {
+    Path users = Files.writeString(directory.resolve("users.json"),
+        "{\"users\": {\"ana\": {\"key\": \"0123456789abcdef\", \"permissions\": [" + permissions + "]}}}");
+    Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-------"));
+    return check("{\"access\": {\"users\": \"users.json\"}}");
+  }
+
+  @Test
+  void misspeltPermissionsAreWarningsWithTheRightSpelling() throws Exception {
+    Ended ended = checkPermissions("""
+        {"objects": ["*"], "types": ["Queue", "JoinableQueue", "dcit", "Employee"],
+         "operations": ["putNowait", "puts"]},
+        {"objects": ["*"], "types": ["queue"], "operations": ["acknowlege", "reads", "*", "create", "call:score"]},
+        {"objects": ["a"], "types": ["Queue"], "operations": ["wait", "notify", "notify_all", "signal"]}
+        """);
+    assertThat(ended.code()).as("%s", ended).isZero();
+    assertThat(ended.err()).satisfiesExactly(
+        line -> assertThat(line).contains("users.json: users.ana: ", "type 'Queue'", "write 'queue'"),
+        line -> assertThat(line).contains("write 'joinable_queue'"),
+        line -> assertThat(line).contains("write 'dict'"),
+        line -> assertThat(line).contains("operation 'putNowait'", "write 'put_nowait'"),
+        line -> assertThat(line).contains("write 'acknowledge'"));
+    assertThat(checkPermissions("{\"objects\": [\"*\"], \"operations\": [\"*\"], \"types\": "
+        + new JsonArray(IntStream.range(1, 30).mapToObj(i -> "queue" + "_".repeat(i)).toList()) + "}").err())
+        .hasSize(20);
   }
 
   @Test

@@ -48,8 +48,8 @@ class SettingsDocumentsTest {
 
         `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. It needs only
         those that you change. A dot in a key stands for a nested object: `limits.objects` is
-        `{"limits": {"objects": …}}`. Relative paths start at the working directory. The file may have comments, and a
-        comma behind the last item.
+        `{"limits": {"objects": …}}`. Relative paths start at the working directory, and `~/` is the home directory.
+        The file may have comments, and a comma behind the last item.
 
         Options of the command line override the environment (`HOLDFAST_AUTHKEY`), which overrides the file.
         [commands.md](commands.md#serve) lists the options.
@@ -58,7 +58,7 @@ class SettingsDocumentsTest {
         one line for each error, which names the key and what is allowed. `holdfast serve --check --config FILE` only
         checks. Settings that an earlier version had still work or are ignored; the host says which to change.
 
-        The host notices within 30 s that a client's machine has lost its power or its network, at every address. This
+        The host notices in about 30 s that a client's machine has lost its power or its network, at every address. This
         time cannot be set. `limits.bridge.idleMs` also finds programs that hang.
 
         | key | takes | unit | default | meaning |

@@ -53,12 +53,14 @@ public final class Router implements Routes {
   private final SessionTable sessions;
   private final Partitions partitions;
   private final AccessFilter accessFilter;
+  private final AuditLog audit;
   private volatile boolean opened;
   private volatile boolean closed;
 
   public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
-      SessionTable sessions, Partitions partitions) {
+      SessionTable sessions, Partitions partitions, AuditLog audit) {
     this.partitions = partitions;
+    this.audit = audit;
     this.actors = actors;
     this.sessions = sessions;
     this.objects = objects;
@@ -75,7 +77,10 @@ public final class Router implements Routes {
   public void call(Call call, Principal who) {
     if (who == Principal.TRUSTED) {
       call(call);
-    } else if (isBatch(call)) {
+      return;
+    }
+    audit.watch(call, who);
+    if (isBatch(call)) {
       atFirstObject(call, batch -> accessFilter.call(batch, who));
     } else {
       accessFilter.call(call, who);
@@ -84,6 +89,7 @@ public final class Router implements Routes {
 
   @Override
   public void call(Call call) {
+    audit.watch(call, Principal.TRUSTED);
     if (isBatch(call)) {
       atFirstObject(call, batch -> call(batch, host));
     } else {
@@ -325,6 +331,7 @@ public final class Router implements Routes {
 
   public void close() {
     closed = true;
+    audit.endPeriod();
   }
 
   @Override
