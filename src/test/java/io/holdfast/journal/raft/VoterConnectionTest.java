@@ -96,8 +96,8 @@ class VoterConnectionTest {
     assertThatThrownBy(() -> assertEchoes(1)).isInstanceOf(IOException.class);
     listener.close();
     listener = new VoterListener(new InetSocketAddress("127.0.0.1", 0),
-        new ClusterIdentity(old).accepting(next).sslContext(), nanos::get,
-        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFrom(request.body()))), closed::add);
+        new ClusterIdentity(old).accepting(next).sslContext(), nanos::get, new VoterListener.Addressee(
+        request -> CompletableFuture.completedFuture(BytesValue.of(ByteString.copyFrom(request.body()))), closed::add));
     assertEchoes(1);
   }
 
