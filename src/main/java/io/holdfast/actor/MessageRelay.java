@@ -2,11 +2,9 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
@@ -14,6 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.object.KeptFailures;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.Overview.Event;
 import io.vertx.core.Future;
@@ -139,14 +138,14 @@ final class MessageRelay {
 
     /** Null if the target has taken the message. */
     HoldfastException failure() {
-      return (HoldfastException) answer().cause();
+      return KeptFailures.unwrap((HoldfastException) answer().cause());
     }
 
     /** Whether the target has taken or refused the message. Otherwise it may take it later. */
     boolean isFinal() {
       if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
         String type = ActorNames.type(target().name());
-        return !(failure() instanceof Unavailable || failure() instanceof Unknown || failure() instanceof Cancelled
+        return !(KeptFailures.mayBeOfTheWay((HoldfastException) answer().cause())
             || failure() instanceof NoSuchObject && message.toActor() && !layout.actorTypes().containsKey(type));
       }
       boolean lacksClass = !hasFoundOperation

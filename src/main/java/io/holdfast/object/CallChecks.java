@@ -125,7 +125,8 @@ final class CallChecks {
     if (answer.isToConfirm()) {
       repeat.toConfirm();
     }
-    turn.answers().add(repeat, answer.result, answer.failure);
+    turn.answers().add(repeat, answer.result,
+        Caller.isOfOtherPartition(repeat.caller().session()) ? KeptFailures.wrap(answer.failure) : answer.failure);
     return true;
   }
 
