@@ -16,6 +16,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -39,6 +40,8 @@ final class Division {
   static final int MOST_KEPT_TAGS = 10_000;
   static final int MOST_ACTOR_TYPES = 10_000;
   private static final Logger logger = LoggerFactory.getLogger(Division.class);
+  /** Twice the time after which an idle actor is unloaded, and less than a call waits for its partition. */
+  private static final long LONGEST_UNLOADING_MS = 10_000;
   private static final String BEGIN = "layout.begin";
   private static final String ACTORS = "layout.actors";
 
@@ -49,6 +52,7 @@ final class Division {
   private final Scheduler clock;
   private final Set<String> proposed = new HashSet<>(); // types of actors that this node has asked about
   private final Set<String> refused = new HashSet<>();
+  private final Map<String, Long> loadedSinceMs = new HashMap<>(); // at the leader: by the prefixes of undecided types
   private int wanted; // partitions of a new cluster; 1 when that is settled
   private boolean isAsking;
   private Future<Void> lastChange = Future.succeededFuture();
@@ -210,6 +214,7 @@ final class Division {
     String prefix = type + "/";
     layouts.decide(name -> name.startsWith(prefix));
     boolean isInUse = namesFrom(prefix).findAny().isPresent() || hasActors(prefix);
+    loadedSinceMs.remove(prefix);
     if (isInUse) {
       logger.warn("the actors of the type {} stay in partition 0, which has names that begin with {} already; to "
           + "spread them, export the objects and import them with --partitions", type, prefix);
@@ -217,7 +222,10 @@ final class Division {
     return now.withActorType(type, !isInUse);
   }
 
-  /** One that has nothing may still be running a call. It is removed within seconds, as no new calls reach it. */
+  /**
+   * One that has nothing may still be running a call. It is mostly removed within seconds, as no new calls reach it.
+   * Otherwise it keeps an answer or a waiting caller, perhaps for ever, and counts.
+   */
   private boolean hasActors(String prefix) {
     boolean areLoaded = false;
     Iterator<Map.Entry<String, Made>> actors = local.actors().tableOf(0).map(table -> table.from(prefix, true))
@@ -228,9 +236,10 @@ final class Division {
       }
       areLoaded = true;
     }
-    if (areLoaded) {
+    if (areLoaded
+        && clock.nowMs() - loadedSinceMs.computeIfAbsent(prefix, since -> clock.nowMs()) < LONGEST_UNLOADING_MS) {
       throw new Unavailable("actors of this type were called a moment ago; try again");
     }
-    return false;
+    return areLoaded;
   }
 }
