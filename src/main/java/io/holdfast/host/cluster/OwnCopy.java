@@ -77,7 +77,7 @@ final class OwnCopy {
         : VoterIds.ofFounder(first.id(), partition);
     return first.openPartition(partition, layouts.current().cluster(), voter)
         .compose(opened -> opened.start(replicaOf(opened)).map(opened))
-        .onFailure(e -> failed("opened", e));
+        .onFailure(e -> failed("opened", e, founders));
   }
 
   /** The log may elect this node before its start completes. */
@@ -86,8 +86,12 @@ final class OwnCopy {
     return local.partitions().add(partition, opened);
   }
 
-  /** The disk may have been full. Files that are opened again and have no vote are deleted by the leader's order. */
-  private void failed(String what, Throwable why) {
+  /**
+   * The disk may have been full. Files that are opened again and have no vote are deleted by the leader's order.
+   *
+   * @param founders as for the attempt that has failed: they decide the name of this voter
+   */
+  private void failed(String what, Throwable why, List<String> founders) {
     ReplicatedLog broken = log;
     log = null;
     if (why instanceof Unavailable || why instanceof RejectedExecutionException) {
@@ -101,7 +105,7 @@ final class OwnCopy {
     }
     (broken == null ? Future.succeededFuture() : broken.close()).onComplete(closed -> clock.after(RETRY_MS, () -> {
       failure = null;
-      change(() -> open(List.of()));
+      change(() -> open(founders));
     }));
   }
 
@@ -112,8 +116,12 @@ final class OwnCopy {
    * @return the name of this voter
    */
   Future<String> vote(String cluster, List<String> voters) {
-    return change(() -> open(voters).compose(own ->
-        (own.isVoter() ? Future.<Void>succeededFuture() : own.begin(cluster, voters)).map(begun -> own.id())));
+    return change(() -> open(voters).compose(own -> {
+      if (!own.isVoter() && partition > 0 && !voters.isEmpty() && !voters.contains(own.id())) {
+        throw new Unavailable("this host has other files of partition " + partition + ", so the others begin its log");
+      }
+      return (own.isVoter() ? Future.<Void>succeededFuture() : own.begin(cluster, voters)).map(begun -> own.id());
+    }));
   }
 
   /** It has lost its vote. @param term that of the leader who says so; a former leader may be wrong */
@@ -129,7 +137,7 @@ final class OwnCopy {
         log = null;
         local.partitions().remove(partition);
         return own.delete();
-      }).onFailure(e -> failed("deleted", e));
+      }).onFailure(e -> failed("deleted", e, List.of()));
     });
   }
 }
