@@ -107,6 +107,9 @@ public final class ReplayedState {
       restored.remove(dropped.incarnation());
       if (dropped.caller() != null) {
         sessions.dropped(dropped.caller(), sessions.floor(dropped.caller().session()));
+        if (layout.isDivided()) { // this may be all that the partition knows of the session
+          sessions.advance(dropped.caller().session(), 0);
+        }
       }
     } else if (record instanceof KeptDrop drop) {
       sessions.dropped(drop.caller(), 0);
