@@ -92,11 +92,13 @@ public final class PartitionSessions implements LoggedSessions {
     String id = call.caller().session();
     if (id != null && !Caller.isOfMessages(id)) {
       Session session = findOrAdd(term, id);
-      if (session == null) {
+      if (session != null) {
+        session.advanceFloor(call.caller().firstOpen()); // first: either its end has this floor, or the call is refused
+      }
+      if (session == null || session.hasEnded()) {
         call.fail(new Denied("the session of this call has ended; open a new one"));
         return;
       }
-      session.advanceFloor(call.caller().firstOpen());
       session.heard();
     }
     next.run();
