@@ -1,0 +1,133 @@
+package io.holdfast.simulation;
+
+import static io.holdfast.simulation.SimulatedCluster.script;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
+import io.holdfast.error.ErrorCode;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.ReplayedState;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.format.JournalRecord.Dropped;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SharedType;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** States in which a part of a divided cluster could wait for ever, or forget a call. */
+class PartitionCornersTest {
+  private static final int PARTITIONS = 4;
+  private static final long FOR_EVER_MS = 60_000;
+
+  /** A plain class whose first call fails after it has begun to run. */
+  public static final class Failing {
+    private final List<String> ids = new ArrayList<>();
+    private final ErrorCode error;
+
+    Failing(ErrorCode error) {
+      this.error = error;
+    }
+
+    public void add(String id) {
+      ids.add(id);
+      if (ids.size() == 1) {
+        throw HoldfastException.of(error, "what it needs is away");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN", "UNAVAILABLE"})
+  void aMessageThatHasRunAndFailedInAnotherPartitionIsRefused(ErrorCode error) {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      cluster.world.until("the type is known", FOR_EVER_MS, () -> cluster.promises.layout().spreadsActor("courier/0"));
+      String name = cluster.nameIn((cluster.promises.layout().partitionOf("courier/0") + 1) % PARTITIONS, "failing");
+      Failing target = new Failing(error);
+      cluster.world.await("a deployment", at.ask(host -> host.deployPlain(name, target)));
+      for (String id : List.of("first", "second")) {
+        cluster.world.await("a message", at.call(Caller.anonymous(), "courier/0", "bring", Value.of(name),
+            Value.of(id), Value.of(0)));
+      }
+      cluster.world.until("the next message arrives", 10_000, () -> target.ids.size() > 1);
+      assertThat(target.ids).containsExactly("first", "second");
+    });
+  }
+
+  /** An actor that has nothing once its message is delivered. */
+  @SharedType("porter")
+  public interface Porter {
+    Future<Boolean> pass(String ledger, String id);
+  }
+
+  public static final class PorterActor extends Actor<PorterActor.Nothing> implements Porter {
+    record Nothing(int ids) {
+    }
+
+    @Override
+    protected Nothing initial() {
+      return new Nothing(0);
+    }
+
+    @Override
+    public Future<Boolean> pass(String ledger, String id) {
+      send(new ObjectCall(ledger, "add", Value.list(Value.of(id))));
+      return Future.succeededFuture(true);
+    }
+  }
+
+  @Test
+  void anEmptyActorThatKeepsAnAnswerDoesNotStopItsTypeAtTheDivision() {
+    script(cluster -> {
+      cluster.hosts().forEach(at -> cluster.world.await("a class",
+          at.ask(host -> host.vertx().deployVerticle(Actors.of(PorterActor.class)))));
+      SimulatedHost at = cluster.withoutVote();
+      cluster.world.await("a call that is never confirmed", cluster.client(at, FOR_EVER_MS)
+          .call("porter/1", "pass", Value.of(cluster.ledger), Value.of("before")));
+      cluster.world.run(100);
+
+      cluster.world.await("the division", cluster.command(at, "cluster_partitions", Value.of(PARTITIONS)));
+
+      assertThat(cluster.world.failureOf(at.call(Caller.anonymous(), "porter/2", "pass", Value.of(cluster.ledger),
+          Value.of("after")))).isNull();
+    });
+  }
+
+  @Test
+  void partitionsBeginAlthoughTheDisksOfTheirFoundersWereFull() {
+    script(cluster -> {
+      List<SimulatedLog> full = cluster.hosts().subList(0, 2).stream().map(host -> host.log).toList();
+      full.forEach(log -> log.refusesCopies = true);
+      cluster.command(cluster.withoutVote(), "cluster_partitions", Value.of(PARTITIONS));
+      cluster.world.run(3_000);
+
+      full.forEach(log -> log.refusesCopies = false);
+
+      cluster.world.until("each partition has a leader", FOR_EVER_MS, () -> IntStream.range(0, PARTITIONS)
+          .allMatch(partition -> cluster.consensus(partition).leader() != null));
+    });
+  }
+
+  @Test
+  void theSnapshotOfAFollowerKeepsADropThatWasTheOnlyChangeOfItsSession() {
+    ReplayedState state = ReplayedState.withoutHost(List.of());
+    CallNumber call = new CallNumber("a session", 7);
+    state.replay(new PartitionLayout(1, "a cluster", PARTITIONS, 3, 0, Map.of(), Set.of(), List.of(), List.of()));
+
+    state.replay(new Dropped("{a}jobs", 5, call));
+
+    assertThat(state.sessions().recordsOfPartition()).contains(new KeptDrop(call));
+  }
+}
