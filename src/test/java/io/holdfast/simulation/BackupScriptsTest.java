@@ -83,6 +83,14 @@ class BackupScriptsTest {
           .filter(log -> log.host.runs()).mapToInt(log -> log.openCopies).sum();
     }
 
+    /** Stops the core of one leader as soon as the first log is copied. Its own log goes on. */
+    SimulatedHost delayOneLeader() {
+      world.until("the first copy", 5_000, () -> openCopies() > 0);
+      SimulatedHost late = cluster.leader(elsewhere());
+      late.core.hold();
+      return late;
+    }
+
     /** A partition that another host leads than partition 0. */
     int elsewhere() {
       return IntStream.range(1, PARTITIONS).filter(each -> cluster.leader(each) != cluster.leader()).findFirst()
@@ -96,6 +104,9 @@ class BackupScriptsTest {
       Busy busy = new Busy(cluster);
       int since = busy.moments.size();
       List<Future<Backup>> atOnce = List.of(busy.backup(), busy.backup());
+      SimulatedHost late = busy.delayOneLeader();
+      busy.world.run(100);
+      late.core.release();
       atOnce.forEach(backup -> busy.requireOneMoment(busy.world.await("a backup", backup), since));
     });
   }
@@ -122,19 +133,16 @@ class BackupScriptsTest {
   }
 
   @Test
-  void aHoldThatHasEndedTooEarlyDoesNotCount() {
+  void anAttemptThatOutlastsTheHoldsDoesNotCount() {
     SimulatedCluster.script(PARTITIONS, cluster -> {
       Busy busy = new Busy(cluster);
-      Consensus late = cluster.consensus(busy.elsewhere());
-      late.holdEntries(true);
-      busy.world.until("an entry is on its way", 1_000, late::hasEntryOnItsWay);
       int since = busy.moments.size();
       Future<Backup> backup = busy.backup();
-      busy.world.until("the others hold", 5_000, () -> busy.openCopies() == PARTITIONS - 1);
+      SimulatedHost late = busy.delayOneLeader();
       cluster.leader().core.hold(); // so it misses its own time limit
       busy.world.run(2_200);
-      late.holdEntries(false);
-      busy.world.run(50);
+      late.core.release();
+      busy.world.run(100);
       cluster.leader().core.release();
       busy.requireOneMoment(busy.world.await("a backup", backup), since);
     });
