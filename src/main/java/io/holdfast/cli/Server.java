@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
 import io.holdfast.http.HttpEntrance;
@@ -89,6 +90,7 @@ final class Server {
   private final Promise<SettingsReload> reload = Promise.promise(); // when the host has started
   private Vertx vertx;
   private Host host;
+  private PostponedObjects postponed; // set with the host
   private Bridge bridge;
   private PythonEntrance python;
   private HttpEntrance http;
@@ -196,6 +198,7 @@ final class Server {
         })
         .compose(started -> {
           host = started;
+          postponed = new PostponedObjects(host.clock());
           return removeOld();
         })
         .compose(removed -> makeObjects(declared))
@@ -304,8 +307,11 @@ final class Server {
     if (!declaration.isOneObject()) {
       return Future.succeededFuture();
     }
-    return host.create(type, declaration.name(), declaration.options())
-        .onSuccess(made -> tellChangedOptions(declaration)).<Void>mapEmpty()
+    Supplier<Future<Void>> create = () -> host.create(type, declaration.name(), declaration.options())
+        .onSuccess(made -> tellChangedOptions(declaration)).mapEmpty();
+    int partition = host.layout().partitionOf(declaration.name());
+    return (partition == 0 ? create.get() : postponed.make(declaration.name(), host.clusterStatus()
+        .flatMap(ClusterStatus::partitioning).orElseThrow().partitions().get(partition).runs(), create))
         .recover(failure -> Future.failedFuture(failure instanceof HoldfastException.Failed thrown
             ? declaration.refused("its constructor failed: " + thrown.type() + ": " + thrown.getMessage())
             : failure instanceof HoldfastException refused ? declaration.refused(refused.getMessage()) : failure));
