@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeCall;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -383,6 +385,10 @@ public final class ClusterDirectory implements Directory {
   @Override
   public Future<Map<String, Set<String>>> neededElsewhere() {
     Map<String, Set<String>> needed = new ConcurrentHashMap<>();
+    if (!control.partitions().stream().allMatch(PartitionStatus::runs)) { // nobody can say what its objects refer to
+      needed.put(nodeId(), local.objects().all().keySet().stream().filter(Names::isAnonymous)
+          .collect(Collectors.toSet()));
+    }
     return Future.all(otherHosts().stream().map(node -> link.ask(node, NEEDED)
         .onSuccess(all -> needed.put(node, Set.copyOf(Fields.of(all).texts())))).toList()).map(needed);
   }
