@@ -1708,7 +1708,7 @@ export interface Host {
       used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting:
       number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text:
       string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
-      number; ago_ms: number; latest: string })[] }>;
+      number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

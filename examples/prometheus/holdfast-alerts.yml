@@ -14,7 +14,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "A host refuses calls that write: its disk or its memory is full, an event loop is blocked, or it lacks a class"
+          summary: "A host refuses calls that write: its disk or its memory is full, an event loop is blocked, or it lacks a class. Or a partition is stopped"
 
       - alert: HoldfastStuck
         expr: max by (reason) (holdfast_stuck{reason!="refuses_writes"}) > 0

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +52,7 @@ final class TopCommand implements CliCommand {
   /** A younger message is simply on its way. */
   private static final long NOTABLE_MS = 1_000;
   private static final int MOST_WAITING = 5;
+  private static final Pattern STOPPED = Pattern.compile("Partitions? \\d");
   private static final String HOME_AND_CLEAR = "\033[H\033[J";
 
   @Mixin
@@ -143,7 +145,7 @@ final class TopCommand implements CliCommand {
     return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text());
   }
 
-  /** Actors, classes and losses come with the reasons of other things, because old clients know no more. */
+  /** Actors, classes, losses and partitions come with the reasons of other things: old clients know no more. */
   private static String label(Stuck stuck, Overview overview) {
     String age = Ages.text(stuck.sinceMs());
     Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
@@ -153,6 +155,8 @@ final class TopCommand implements CliCommand {
       return "ACTORS WAIT for " + age;
     } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
       return "ACTORS FAILED " + age + " ago";
+    } else if (stuck.reason() == Reason.REFUSES_WRITES && STOPPED.matcher(stuck.text()).lookingAt()) {
+      return "STOPPED for " + age;
     } else if (stuck.reason() == Reason.REFUSES_WRITES
         && overview.nodes().stream().noneMatch(node -> !node.ready() && stuck.text().endsWith(node.why()))) {
       return "NO CLASS";

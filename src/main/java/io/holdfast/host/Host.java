@@ -12,6 +12,7 @@ import io.holdfast.host.monitor.CallRates;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.monitor.HeapGuard;
 import io.holdfast.host.monitor.HostOverview;
+import io.holdfast.host.monitor.JournalMeter;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.KnownTypes;
@@ -19,6 +20,7 @@ import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.Partitions;
+import io.holdfast.host.objects.QuotaExchange;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
@@ -161,9 +163,6 @@ public final class Host implements Shareable {
     metrics = new Metrics(clock);
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
     metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
-    if (journal.durable()) {
-      metrics.journal(journal::load);
-    }
     this.types = types;
     ObjectsInUse inUse = new ObjectsInUse();
     AuditLog audit = new AuditLog(clock, sessions::find, this::typeOf);
@@ -177,6 +176,11 @@ public final class Host implements Shareable {
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
     partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors), shared, sessions, directory,
         clock);
+    if (journal.durable()) {
+      JournalMeter ofAll = new JournalMeter();
+      metrics.journal(() -> layout().isDivided() ? ofAll.sum(partitions.loads()) : journal.load());
+    }
+    QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         rates, () -> notReady().orElse(null));
@@ -193,7 +197,7 @@ public final class Host implements Shareable {
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
     anonymousIdleMs = options.getAnonymousIdleMs();
-    chores = List.of(clock.every(SessionTable.SWEEP_EVERY_MS, () -> sweep(rates)),
+    chores = List.of(clock.every(SessionTable.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
         clock.every(History.SAMPLE_EVERY_MS, overview::sample),
         clock.every(Math.max(100, anonymousIdleMs / 4), this::dropIdle));
   }
@@ -202,8 +206,9 @@ public final class Host implements Shareable {
     return service.find(name).map(HostOperations.Created::type);
   }
 
-  private void sweep(CallRates rates) {
+  private void sweep(CallRates rates, QuotaExchange quotas) {
     sessions.sweep();
+    quotas.look();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
       relieve(true);
@@ -461,7 +466,7 @@ public final class Host implements Shareable {
     if (ofCluster.isPresent()) {
       return ofCluster;
     }
-    Optional<String> ofJournal = directory.decides() ? Optional.ofNullable(journal.refusal()) : Optional.empty();
+    Optional<String> ofJournal = partitions.refusal();
     if (ofJournal.isPresent()) {
       return ofJournal;
     }
@@ -510,7 +515,7 @@ public final class Host implements Shareable {
     return journal.durable() || !otherHosts().isEmpty();
   }
 
-  /** How much of each quota the objects of this host use. */
+  /** How much of each quota the objects of this host use; in a cluster with partitions, those of all hosts. */
   public List<QuotaUse> quotas() {
     return objects.quotas();
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Metrics of actors by type. Only the leader has them, so a sum over a cluster counts each actor once. */
+/** Metrics of actors by type. Each leader has its own, so a sum over a cluster counts each actor once. */
 final class ActorMetrics {
   private final MeterRegistry registry;
   private final Map<String, List<Meter>> meters = new HashMap<>();

@@ -13,6 +13,7 @@ final class ClusterMetrics {
   private final MultiGauge leader;
   private final MultiGauge voters;
   private final MultiGauge lag;
+  private final PartitionMetrics partitions;
 
   ClusterMetrics(MeterRegistry registry) {
     leader = MultiGauge.builder("holdfast.cluster.leader").description("1 if this host is the leader, else 0")
@@ -21,11 +22,17 @@ final class ClusterMetrics {
         .register(registry);
     lag = MultiGauge.builder("holdfast.cluster.lag.entries")
         .description("Entries of the log by which a voter is behind; only the leader reports it").register(registry);
+    partitions = new PartitionMetrics(registry);
+  }
+
+  static boolean leads(ClusterStatus status, String node) {
+    return status.hosts().stream().anyMatch(host -> host.owner() && host.node().equals(node));
   }
 
   /** @param node the id of this host's node */
   void update(ClusterStatus status, String node) {
-    boolean leads = status.hosts().stream().anyMatch(host -> host.owner() && host.node().equals(node));
+    partitions.update(status, node);
+    boolean leads = leads(status, node);
     List<ClusterHost> all = status.hosts().stream().filter(ClusterHost::voter).toList();
     List<ClusterHost> present = all.stream().filter(ClusterHost::present).toList();
     leader.register(List.of(Row.of(Tags.empty(), leads ? 1 : 0)), true);

@@ -2,6 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.overview.Who;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The metrics of a host and its JVM as Prometheus reads them. Needs {@code micrometer-registry-prometheus}, an optional
@@ -92,7 +94,11 @@ final class MetricsPage implements AutoCloseable {
   private synchronized String scrape() {
     List<MultiGauge.Row<?>> used = new ArrayList<>();
     List<MultiGauge.Row<?>> limits = new ArrayList<>();
-    for (QuotaUse use : host.quotas()) {
+    Optional<ClusterStatus> status = host.clusterStatus();
+    // With partitions, each host knows the use of the whole cluster. One shows it, so that a sum counts it once.
+    boolean showsQuotas = status.filter(known -> known.partitioning().isPresent()
+        && !ClusterMetrics.leads(known, host.nodeId())).isEmpty();
+    for (QuotaUse use : showsQuotas ? host.quotas() : List.<QuotaUse>of()) {
       Map.of("objects", use.objects(), "items", use.items(), "bytes", use.bytes()).forEach((resource, amount) -> {
         Tags tags = Tags.of("quota", use.quota(), "resource", resource);
         used.add(MultiGauge.Row.of(tags, amount.used()));
@@ -102,7 +108,7 @@ final class MetricsPage implements AutoCloseable {
     actors.update(host.actors());
     quotaUsed.register(used, true);
     quotaLimit.register(limits, true);
-    host.clusterStatus().ifPresent(status -> cluster.update(status, host.nodeId()));
+    status.ifPresent(known -> cluster.update(known, host.nodeId()));
     return registry.scrape(FORMAT);
   }
 

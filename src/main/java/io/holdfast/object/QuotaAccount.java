@@ -13,9 +13,19 @@ public final class QuotaAccount {
   private final Balance items = new Balance("items");
   private final Balance bytes = new Balance("bytes");
 
+  /** What some objects have together. */
+  public record Used(long objects, long items, long bytes) {
+    public static final Used NOTHING = new Used(0, 0, 0);
+
+    public Used plus(Used other) {
+      return new Used(objects + other.objects, items + other.items, bytes + other.bytes);
+    }
+  }
+
   private final class Balance {
     private final String unit;
     private final AtomicLong used = new AtomicLong();
+    private volatile long elsewhere; // at the other hosts of a cluster with partitions
     private volatile long limit = Long.MAX_VALUE;
 
     Balance(String unit) {
@@ -23,13 +33,13 @@ public final class QuotaAccount {
     }
 
     String refusal() {
-      long now = used.get();
+      long now = used.get() + elsewhere;
       return now < limit ? null : "the quota of " + quota + " is used up, with " + now + " of " + limit + " " + unit
           + "; remove some, or raise it in the setting quotas";
     }
 
     QuotaUse.Amount amount() {
-      return new QuotaUse.Amount(used.get(), Optional.of(limit).filter(most -> most < Long.MAX_VALUE));
+      return new QuotaUse.Amount(used.get() + elsewhere, Optional.of(limit).filter(most -> most < Long.MAX_VALUE));
     }
   }
 
@@ -52,6 +62,18 @@ public final class QuotaAccount {
   public void add(long moreItems, long moreBytes) {
     items.used.addAndGet(moreItems);
     bytes.used.addAndGet(moreBytes);
+  }
+
+  /** What the objects of this host have. */
+  public Used usedHere() {
+    return new Used(objects.used.get(), items.used.get(), bytes.used.get());
+  }
+
+  /** Sets what the objects of other hosts have. It counts as well. */
+  public void usedElsewhere(Used used) {
+    objects.elsewhere = used.objects;
+    items.elsewhere = used.items;
+    bytes.elsewhere = used.bytes;
   }
 
   /** Why there can be no other object; null if there can. Its options may bring data. */

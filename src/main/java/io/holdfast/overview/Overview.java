@@ -1,6 +1,8 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.AbsentIfEmpty;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is stuck, and why; then what is in use. Times are in milliseconds up to now, unless they say otherwise.
@@ -14,13 +16,15 @@ import java.util.List;
  * @param clients first those that hold or wait most
  * @param clientsTotal how many clients there are in all
  * @param lately what happened, the latest first
- * @param quotas the fullest first; in a cluster, each at the host where it is fullest
+ * @param quotas the fullest first; in a cluster, each at the host where it is fullest; with partitions, the sum
  * @param actors by type: first those whose messages wait or have failed, then those with most actors
  * @param losses what objects have dropped or failed to do in the last day, the latest first
+ * @param partitions how many the cluster has; empty if it was not divided
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
-    Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses) {
+    Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses,
+    @AbsentIfEmpty Optional<Integer> partitions) {
 
   /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
   public Overview {
@@ -34,7 +38,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
       List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
       List<QuotaUse> quotas) {
     this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, List.of(),
-        List.of());
+        List.of(), Optional.empty());
   }
 
   /** Without quotas. */
@@ -69,7 +73,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     DEAD_LETTERS,
     /** Callers wait at a barrier or latch, and nobody else comes. */
     MISSING_PARTY,
-    /** A host refuses calls that write, or lacks the class for some objects. */
+    /** A host refuses calls that write, or lacks the class for some objects. Or partitions are stopped. */
     REFUSES_WRITES
   }
 
@@ -141,7 +145,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * A host.
    *
    * @param address in the cluster; empty without one
-   * @param owner whether it owns the stored objects
+   * @param owner whether it owns the stored objects; with partitions, those of partition 0
    * @param lagMs how long its slowest event loop took to answer
    * @param memory the share of its heap that is in use
    * @param ready whether it takes calls that write

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -30,6 +31,7 @@ public final class OverviewBuilder {
   private final List<Loss> losses;
   private final List<Stuck> stuck = new ArrayList<>();
   private final Set<String> stuckNames = new HashSet<>();
+  private Optional<Integer> partitions = Optional.empty();
 
   /** @param views one of each host, with all that is in use there */
   public OverviewBuilder(List<NodeView> views, Thresholds thresholds) {
@@ -42,8 +44,9 @@ public final class OverviewBuilder {
         stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), "Host " + (view.node().address().isEmpty()
             ? view.node().id() : view.node().address()) + " refuses calls that write: " + view.node().why(), 0, 0));
       }
-      view.problems().forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
     }
+    views.stream().flatMap(view -> view.problems().stream()).distinct()
+        .forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
     losses = views.stream().flatMap(view -> view.losses().stream()).sorted(Comparator.comparingLong(Loss::agoMs))
         .toList();
@@ -51,7 +54,34 @@ public final class OverviewBuilder {
         new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
-    stuck.forEach(one -> stuckNames.addAll(one.objects()));
+  }
+
+  /** Adds what is known of a cluster with so many partitions. @param stopped says which of them run no calls */
+  public OverviewBuilder withPartitions(int count, Optional<Stuck> stopped) {
+    partitions = Optional.of(count);
+    stopped.ifPresent(one -> stuck.add(0, one));
+    return this;
+  }
+
+  /** Whether it has found a deadlock over objects of several hosts. They were looked at at different times. */
+  public boolean needsSecondLook() {
+    return stuck.stream().anyMatch(this::isDeadlockAcrossHosts);
+  }
+
+  /** Leaves out the deadlocks across hosts that the look before did not find. */
+  public OverviewBuilder confirmedBy(OverviewBuilder before) {
+    stuck.removeIf(one -> isDeadlockAcrossHosts(one) && before.stuck.stream().noneMatch(earlier ->
+        earlier.objects().equals(one.objects()) && earlier.clients().equals(one.clients())));
+    return this;
+  }
+
+  private boolean isDeadlockAcrossHosts(Stuck one) {
+    if (one.reason() != Reason.DEADLOCK && one.reason() != Reason.PERHAPS_DEADLOCK) {
+      return false;
+    }
+    Set<String> names = Set.copyOf(one.objects());
+    return views.stream().filter(view -> view.objects().stream().map(InUse::name).anyMatch(names::contains))
+        .count() > 1;
   }
 
   private void findStuck(ActorUse type) {
@@ -91,12 +121,14 @@ public final class OverviewBuilder {
 
   /** @param most how many there are at most of each kind of thing */
   public Overview build(long time, String node, int most) {
+    stuck.forEach(one -> stuckNames.addAll(one.objects()));
     Rates rates = new Rates(views.stream().mapToDouble(NodeView::calls).sum(),
         views.stream().mapToDouble(NodeView::failures).sum(), objects.stream().mapToInt(o -> o.who().waits()).sum());
     return new Overview(time, node, rates, stuck.stream().limit(most).toList(), held(most), queues(most),
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
-            .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList());
+            .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList(),
+        partitions);
   }
 
   private List<ActorUse> actors(int most) {

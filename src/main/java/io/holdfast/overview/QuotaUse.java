@@ -3,7 +3,7 @@ package io.holdfast.overview;
 import java.util.Optional;
 
 /**
- * How much of a quota is used on one host.
+ * How much of a quota is used on one host; in a cluster with partitions, on all of them.
  *
  * @param quota whose it is: {@code names shop/*} or {@code user ana}
  */

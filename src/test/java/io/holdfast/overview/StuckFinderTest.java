@@ -62,6 +62,23 @@ class StuckFinderTest {
     assertThat(stuck.get(0).sinceMs()).isEqualTo(LONG);
   }
 
+  private static OverviewBuilder onTwoHosts(InUse one, InUse other) {
+    Node node = new Node("n", "", true, 0, 0, true, "");
+    List<Client> clients = List.of(client("1", true, LONG), client("2", true, LONG));
+    return new OverviewBuilder(List.of(new NodeView(node, 0, 0, List.of(one), clients, List.of()),
+        new NodeView(node, 0, 0, List.of(other), List.of(), List.of())), new Thresholds(5_000, 60_000));
+  }
+
+  @Test
+  void aDeadlockAcrossHostsMustBeSeenTwice() {
+    InUse stock = lock("stock", "1", "2");
+    InUse prices = lock("prices", "2", "1");
+    assertThat(onTwoHosts(stock, prices).needsSecondLook()).isTrue();
+    assertThat(onTwoHosts(stock, prices).confirmedBy(onTwoHosts(stock, prices)).stuck()).hasSize(1);
+    assertThat(onTwoHosts(stock, prices).confirmedBy(onTwoHosts(stock, lock("other", "2", "1"))).stuck()).isEmpty();
+    assertThat(onTwoHosts(lock("stock", "1", "1"), prices).needsSecondLook()).isFalse();
+  }
+
   @Test
   void clientsOfOneNameAreToldApart() {
     List<Client> clients = Stream.of("a", "b").map(id -> new Client(id, "page.py", "", "", "", "", true, 0, LONG, 0, 0,

@@ -10,6 +10,8 @@ import io.holdfast.host.HostOperations.PartitionCopy;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
+import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +35,7 @@ public final class ClusterControl {
   private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
       + "host, and is lost with it.";
   static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+  private static final long ELECTION_MS = 3_000;
   private static final Comparator<ClusterHost> BY_ADDRESS = Comparator.comparing(ClusterHost::address)
       .thenComparing(ClusterHost::id);
 
@@ -45,6 +48,7 @@ public final class ClusterControl {
   private final Division division;
   private final Balancer balancer;
   private final Scheduler clock;
+  private final Map<Integer, Long> stoppedSinceMs = new HashMap<>(); // when this node first saw it; guarded by this
 
   ClusterControl(PartitionCore first, PartitionCore.Node node, Division division, Balancer balancer) {
     this.first = first;
@@ -118,8 +122,25 @@ public final class ClusterControl {
 
   /** Why this node can serve nobody; empty if it reaches the leader of partition 0, whatever the others do. */
   public Optional<String> whyNoOwner() {
-    return owner().isPresent() ? Optional.empty() : Optional.of(status()).filter(status -> !status.available())
-        .map(ClusterStatus::summary);
+    // A node without a copy follows a leader that has stepped down until it hears of the next.
+    boolean hasOwner = owner().isPresent()
+        && partitions().stream().limit(1).noneMatch(zero -> zero.leader().isEmpty() && zero.spare() < 0);
+    return hasOwner ? Optional.empty()
+        : Optional.of(status()).filter(status -> !status.available()).map(ClusterStatus::summary);
+  }
+
+  /** Says which partitions are stopped. Empty if none is, or only for the moment that a change of its leader takes. */
+  public synchronized Optional<Stuck> stopped() {
+    List<PartitionStatus> all = partitions();
+    List<Integer> stopped = all.stream().filter(one -> !one.runs()).map(PartitionStatus::partition).toList();
+    long nowMs = clock.nowMs();
+    stoppedSinceMs.keySet().retainAll(Set.copyOf(stopped));
+    stopped.forEach(partition -> stoppedSinceMs.putIfAbsent(partition, nowMs));
+    long forMs = nowMs - stoppedSinceMs.values().stream().min(Long::compare).orElse(nowMs);
+    boolean lacksQuorum = layouts.current().founders().isEmpty() && all.stream().anyMatch(one -> one.spare() < 0);
+    return lacksQuorum || forMs >= ELECTION_MS
+        ? Optional.of(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), survival(all).stopped(), forMs, 0))
+        : Optional.empty();
   }
 
   public boolean isDivided() {

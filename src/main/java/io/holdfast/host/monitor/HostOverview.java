@@ -25,6 +25,8 @@ import io.holdfast.overview.History;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.NodeView;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.OverviewBuilder;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -50,6 +52,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -76,6 +79,7 @@ public final class HostOverview {
   /** The status of a cluster must come also when its leader hangs. */
   private static final long LONGEST_STATUS_MS = 1_000;
   private static final int MOST_SHOWN = 12;
+  private static final Set<Reason> OF_HOLDERS = Set.of(Reason.DEADLOCK, Reason.PERHAPS_DEADLOCK, Reason.SILENT_HOLDER);
   /** To other hosts, whose messages have at most 16 MiB: each may take a kilobyte. */
   private static final int MOST_TOLD = 12_000;
 
@@ -185,8 +189,26 @@ public final class HostOverview {
   /** Remembers how this host is used. Call it every {@link History#SAMPLE_EVERY_MS}. */
   public void sample() {
     inUse.losses().logOverdue(clock.nowMs());
+    cluster().ifPresent(ClusterControl::stopped); // it notes since when they are
     here().onSuccess(view -> // on a worker thread
-        history.sample(clock.nowMs(), view.objects(), new OverviewBuilder(List.of(view), options.getStuck()).stuck()));
+        stuckAt(view).onSuccess(stuck -> history.sample(clock.nowMs(), view.objects(), stuck)));
+  }
+
+  /**
+   * With partitions, a host sees neither all calls of a holder nor all locks of a deadlock, so it asks the others if a
+   * caller has waited for long. A deadlock is noted by the host of its first object.
+   */
+  private Future<List<Stuck>> stuckAt(NodeView view) {
+    List<Stuck> own = new OverviewBuilder(List.of(view), options.getStuck()).stuck();
+    long longMs = Math.min(options.getStuck().deadlockMs(), options.getStuck().silentMs());
+    if (!directory.layout().isDivided() || view.objects().stream().flatMap(object -> object.who().waiting().stream())
+        .noneMatch(wait -> wait.blocked() && wait.waitedMs() >= longMs)) {
+      return Future.succeededFuture(own);
+    }
+    Set<String> names = view.objects().stream().map(InUse::name).collect(Collectors.toSet());
+    return ofCluster().map(all -> Stream.concat(own.stream().filter(one -> !OF_HOLDERS.contains(one.reason())),
+        all.stuck().stream().filter(one -> OF_HOLDERS.contains(one.reason()) && names.contains(one.objects().get(0))))
+        .toList());
   }
 
   /** The clients that are connected here; at the owner of a cluster also those that are not connected. */
@@ -224,9 +246,20 @@ public final class HostOverview {
 
   // ---------------------------------------------------------------- answers
 
+  private Future<OverviewBuilder> look() {
+    return everywhere().compose(views -> onWorker(() -> new OverviewBuilder(views, options.getStuck())));
+  }
+
+  /** A host that answers late may show waits that never existed together with those of the others. */
+  private Future<OverviewBuilder> ofCluster() {
+    return look().compose(first -> first.needsSecondLook() ? look().map(second -> second.confirmedBy(first))
+        : Future.succeededFuture(first));
+  }
+
   public Future<Overview> overview() {
-    return everywhere().compose(views -> onWorker(() -> {
-      OverviewBuilder builder = new OverviewBuilder(views, options.getStuck());
+    return ofCluster().compose(builder -> onWorker(() -> {
+      cluster().filter(ClusterControl::isDivided)
+          .ifPresent(cluster -> builder.withPartitions(directory.layout().count(), cluster.stopped()));
       int most = MOST_SHOWN;
       Overview overview;
       do { // names may be long

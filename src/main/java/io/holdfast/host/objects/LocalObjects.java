@@ -98,6 +98,10 @@ public final class LocalObjects {
     return quotas.of(name, null);
   }
 
+  Quotas accounts() {
+    return quotas;
+  }
+
   public List<QuotaUse> quotas() {
     return quotas.use();
   }

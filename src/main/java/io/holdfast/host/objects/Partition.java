@@ -121,6 +121,7 @@ public final class Partition implements Replica {
       log().divide(index, layout);
     }
     replayed = null;
+    objects.accounts().lead(index);
     sessions.serve(state.sessions());
     Map<String, RestoredObject> latest = new HashMap<>();
     // If there are two objects of one name, the end of the earlier one is missing. The later one is the object.
@@ -171,6 +172,7 @@ public final class Partition implements Replica {
       Unavailable reason = new Unavailable("the call did not run: another host owns the objects of the cluster "
           + "now; repeat the call");
       Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
+      objects.accounts().follow(index);
       services.unfit().clear();
       sessions.disown();
     }

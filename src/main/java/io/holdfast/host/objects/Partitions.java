@@ -4,13 +4,16 @@ import io.holdfast.host.session.LoggedSessions;
 import io.holdfast.host.session.PartitionSessions;
 import io.holdfast.host.session.SessionTable;
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalLoad;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The copies of partitions that this host has. It always has one of partition 0, which may be empty. Thread-safe. */
@@ -67,6 +70,21 @@ public final class Partitions {
         () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), ledger, events);
     copies.put(index, copy);
     return copy;
+  }
+
+  /** What the log of each copy has to do, by partition. */
+  public Map<Integer, JournalLoad> loads() {
+    Map<Integer, JournalLoad> loads = new HashMap<>();
+    copies.forEach((index, copy) -> copy.services().journal().load().ifPresent(load -> loads.put(index, load)));
+    return loads;
+  }
+
+  /** Why a partition that this host leads takes no changes now; empty if all do. */
+  public Optional<String> refusal() {
+    return copies.entrySet().stream().filter(copy -> directory.leads(copy.getKey()))
+        .flatMap(copy -> Stream.ofNullable(copy.getValue().services().journal().refusal())
+            .filter(why -> directory.leads(copy.getKey()))) // a log that has just handed over refuses, too
+        .findFirst();
   }
 
   /** Its log was closed. */

@@ -13,6 +13,7 @@ import { Losses } from './losses.js';
 import { Name, namesIn } from './names.js';
 import { Events, Nodes } from './nodes.js';
 import { ObjectPanel } from './object.js';
+import { Partitions } from './partitions.js';
 import { html, render, useEffect, useRef, useState } from './preact.js';
 import { signInByLink } from './proof.js';
 import { Queues } from './queues.js';
@@ -63,6 +64,7 @@ function Everything({ overview, names, me }) {
       <div>
         <${Queues} overview=${overview} />
         <${Nodes} overview=${overview} />
+        <${Partitions} overview=${overview} me=${me} />
         <${Events} overview=${overview} />
       </div>
     </div>`;

@@ -1,6 +1,6 @@
 /** The host tells of actors, classes and losses with the reasons of other things: old clients know no more. */
 
-/** The reason, or `actors_wait`, `actors_failed`, `no_class`, `dropped` or `failed`. */
+/** The reason, or `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped` or `failed`. */
 export function reasonOf({ reason, objects, text }, { nodes, losses }) {
   const loss = reason === 'dead_letters'
     && losses.find(({ object, latest }) => object === objects[0] && text.endsWith(latest));
@@ -8,6 +8,9 @@ export function reasonOf({ reason, objects, text }, { nodes, losses }) {
     return loss.outcome;
   }
   if (reason === 'refuses_writes') {
+    if (/^Partitions? \d/.test(text)) {
+      return 'partitions_stopped';
+    }
     return nodes.some(({ ready, why }) => !ready && text.endsWith(why)) ? reason : 'no_class';
   }
   return (objects.length === 0 && { no_taker: 'actors_wait', dead_letters: 'actors_failed' }[reason]) || reason;

@@ -18,11 +18,15 @@ const LABELS = {
   actors_wait: 'not delivered',
   actors_failed: 'since it failed',
   no_class: 'no class',
+  partitions_stopped: 'stopped',
   dropped: 'since it dropped',
   failed: 'since it failed',
 };
 /** What stands in the place of objects, if there are none to name. */
-const SUBJECTS = { actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host' };
+const SUBJECTS = {
+  actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host',
+  partitions_stopped: 'Partitions',
+};
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
