@@ -7,6 +7,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.Host;
 import io.holdfast.host.objects.ReplayedState;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
@@ -15,6 +16,7 @@ import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** States in which a part of a divided cluster could wait for ever, or forget a call. */
+/** States in which a part of a divided cluster could wait for ever, or forget something. */
 class PartitionCornersTest {
   private static final int PARTITIONS = 4;
   private static final long FOR_EVER_MS = 60_000;
@@ -129,5 +131,21 @@ class PartitionCornersTest {
     state.replay(new Dropped("{a}jobs", 5, call));
 
     assertThat(state.sessions().recordsOfPartition()).contains(new KeptDrop(call));
+  }
+
+  @Test
+  void theLeaderOfTheWorkersHearsOfReferencesInOtherPartitions() {
+    script(PARTITIONS, cluster -> {
+      cluster.awaitBalance(List.of(0, 1, 2), FOR_EVER_MS);
+      String queue = cluster.nameIn(IntStream.range(1, PARTITIONS)
+          .filter(partition -> cluster.leader(partition) != cluster.leader()).findFirst().orElseThrow(), "jobs");
+      cluster.create("queue", queue);
+      String inWorker = "~owner.1";
+      cluster.world.await("a put", cluster.leader().call(Caller.anonymous(), queue, "put",
+          new RefValue(inWorker, "model", 1)));
+
+      assertThat(cluster.world.await("the references", cluster.leader().ask(Host::references)).values())
+          .anyMatch(names -> names.contains(inWorker));
+    });
   }
 }

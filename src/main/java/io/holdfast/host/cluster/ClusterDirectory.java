@@ -14,6 +14,7 @@ import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.ObjectPlaces;
 import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
@@ -127,7 +128,7 @@ public final class ClusterDirectory implements Directory {
     control = new ClusterControl(first, node, division, balancer);
     backups = new ClusterBackups(cores, node);
     link.answer(NEEDED, (from, said) -> parts.needed().get().map(all -> Value.from(all.stream()
-        .filter(name -> Names.isAnonymous(name) && placeOf(name).equals(Optional.of(from))).toList())));
+        .filter(name -> Names.isAnonymous(name) && isAt(name, from)).toList())));
     peers.tell(new Peers.Listener() {
       @Override
       public void met(String other, Peer said, boolean isNew) {
@@ -141,6 +142,12 @@ public final class ClusterDirectory implements Directory {
         ClusterDirectory.this.left(other);
       }
     }, cores);
+  }
+
+  /** Durable anonymous objects are in partition 0, and the objects of other partitions may refer to them. */
+  private boolean isAt(String anonymous, String node) {
+    return ObjectPlaces.saysNode(anonymous) ? placeOf(anonymous).equals(Optional.of(node))
+        : layout().isDivided() && node.equals(leadership.leader());
   }
 
   /** Starts to take part in the cluster. Other nodes may call this one from now on. */
