@@ -44,12 +44,27 @@ _DATA: Dict[str, Tuple[str, ...]] = {
 }
 
 
-def _attribute(owner: Any, name: str) -> Any:
-    """Stands for getattr, with which the pickle of a time zone finds the method that makes it."""
-    zoneinfo = sys.modules.get("zoneinfo")
-    if name == "_unpickle" and zoneinfo is not None and owner is zoneinfo.ZoneInfo:
+class _Getattr:
+    """Stands for getattr in one pickle, in which a time zone finds the method that makes it."""
+
+    __slots__ = ("was_called",)
+
+    def __init__(self) -> None:
+        self.was_called = False
+
+    def __call__(self, owner: Any, name: str) -> Any:
+        zoneinfo = sys.modules.get("zoneinfo")
+        if name != "_unpickle" or zoneinfo is None or owner is not zoneinfo.ZoneInfo:
+            raise _refusal("builtins", "getattr")
+        self.was_called = True
         return owner._unpickle
-    raise _refusal("builtins", "getattr")
+
+
+def _checked(value: Any, finder: Any) -> Any:
+    """Refuses a value that has getattr itself: its reader would get the stand-in."""
+    if finder.getattr is not None and not finder.getattr.was_called:
+        raise _refusal("builtins", "getattr")
+    return value
 
 
 def _refusal(module: str, name: str) -> pickle.UnpicklingError:
@@ -157,6 +172,8 @@ class Opener:
             return proxies(Reference(token.typeid, token.id, token.address))
 
         class Reader(pickle.Unpickler):
+            getattr: Optional[_Getattr] = None
+
             def find_class(self, module: str, name: str) -> Any:
                 if module == "multiprocessing.managers" and name in ("RebuildProxy", "Token"):
                     return rebuild if name == "RebuildProxy" else _Token
@@ -165,7 +182,8 @@ class Opener:
                 if outer.instances or name in _DATA.get(module, ()):
                     return super().find_class(module, name)
                 if (module, name) == ("builtins", "getattr"):
-                    return _attribute
+                    self.getattr = self.getattr or _Getattr()
+                    return self.getattr
                 raise _HasNumpy if numpy_values.is_of_numpy(module, name) else _refusal(module, name)
 
         class PartReader(Reader):
@@ -179,24 +197,26 @@ class Opener:
         return self.loads(binascii.a2b_base64(text))
 
     def loads(self, data: bytes) -> Any:
+        reader = self._reader(io.BytesIO(data))
         try:
-            return self._reader(io.BytesIO(data)).load()
+            return _checked(reader.load(), reader)
         except _HasNumpy:
             pass
-        return self._with_numpy(data).load()
+        return _checked(self._with_numpy(data, reader).load(), reader)
 
     def loads_part(self, data: bytes) -> Any:
         """The same for a pickle of `unreadable`, whose persistent ids name the classes."""
+        first = self._part_reader(io.BytesIO(data))
         try:
-            return self._part_reader(io.BytesIO(data)).load()
+            return _checked(first.load(), first)
         except _HasNumpy:
-            reader = self._with_numpy(data)
+            reader = self._with_numpy(data, first)
         reader.persistent_load = lambda origin: reader.find_class(*origin.split(" ", 1))
-        return reader.load()
+        return _checked(reader.load(), first)
 
-    def _with_numpy(self, data: bytes) -> Any:
+    def _with_numpy(self, data: bytes, finder: pickle.Unpickler) -> Any:
         try:
-            return numpy_values.Reader(io.BytesIO(data), self._reader(io.BytesIO()).find_class)
+            return numpy_values.Reader(io.BytesIO(data), finder.find_class)
         except ImportError as error:
             raise pickle.UnpicklingError("the value is of numpy, which this program lacks; install numpy") from error
 
