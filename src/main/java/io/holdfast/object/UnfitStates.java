@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,9 +43,14 @@ public final class UnfitStates {
     return sentences;
   }
 
-  /** Forgets all objects, because there are other classes now, or another host has the objects. */
+  /** Forgets all objects, because there are other classes now. */
   public void clear() {
     byType.clear();
+  }
+
+  /** Forgets these objects, because another host has them. */
+  public void forget(Predicate<String> objects) {
+    byType.values().forEach(noted -> noted.keySet().removeIf(objects));
   }
 
   public static String sentence(String type, String object, String why) {

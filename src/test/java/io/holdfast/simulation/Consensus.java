@@ -90,7 +90,7 @@ final class Consensus {
 
   private boolean reaches(SimulatedLog voter, String id) {
     SimulatedLog other = logs.get(id);
-    return other != null && other.isOpen() && network.connects(voter.host, other.host);
+    return other != null && other.isOpen() && !other.host.log.isUnreachable && network.connects(voter.host, other.host);
   }
 
   /** Returns whether the voters have changed: that takes a quorum of the old and of the new ones. */

@@ -118,6 +118,15 @@ class PartitionScriptsTest {
   }
 
   @Test
+  void aHostWhoseLogPortCannotBeReachedHoldsUpNoOther() {
+    script(PARTITIONS, cluster -> {
+      cluster.join().log.isUnreachable = true;
+      SimulatedHost other = cluster.join();
+      cluster.world.until("the other host has its share", MOVES_MS, () -> cluster.disk(other.machine).size() > 4);
+    });
+  }
+
+  @Test
   void whatExistsBeforeTheDivisionStaysInPartitionZero() {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();

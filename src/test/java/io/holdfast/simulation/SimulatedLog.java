@@ -42,6 +42,8 @@ final class SimulatedLog implements ReplicatedLog {
   boolean missesNextLeader;
   /** Then the files of other partitions cannot be opened. */
   boolean refusesCopies;
+  /** Then no voter reaches any log of its host. */
+  boolean isUnreachable;
   /** For backups. */
   int openCopies;
   private final World world;

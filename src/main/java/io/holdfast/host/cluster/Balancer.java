@@ -49,6 +49,7 @@ final class Balancer {
   private final long replaceAfterMs;
   private final Map<String, Long> awaySinceMs = new HashMap<>(); // as far as this leader has seen
   private final Set<String> lost = new HashSet<>();
+  private final List<Move> failed = new ArrayList<>(); // since there was last nothing else to do
   private boolean isMoving;
   private long restUntilMs = Long.MIN_VALUE;
   private String latestFailure = "";
@@ -85,9 +86,21 @@ final class Balancer {
     } else if (!layouts.current().founders().isEmpty()) {
       run(() -> found(now));
     } else if (now.next().isPresent()) { // what the hosts have said may be seconds old
-      run(() -> peers.greetAll().compose(greeted -> clock.ask(() -> census.take(lost::contains).next()
+      run(() -> peers.greetAll().compose(greeted -> clock.ask(() -> next(census.take(lost::contains))
           .filter(move -> cores.first().leads()).map(this::make).orElse(Future.succeededFuture()))));
     }
+  }
+
+  /** A move that has failed comes after all others, or one host that cannot be reached would stop every repair. */
+  private Optional<Move> next(Placement now) {
+    Placement others = now;
+    for (Move move : failed) {
+      others = move.kind() == Kind.ADD ? others.without(move.who(), -1) : others.without("", move.group().partition());
+    }
+    return others.next().or(() -> {
+      failed.clear();
+      return now.next();
+    });
   }
 
   private void noteWhoIsAway(Placement now) {
@@ -158,7 +171,7 @@ final class Balancer {
                 move.kind() == Kind.ADD ? "has got a copy of" : "no longer keeps", group.partition());
           }
           return peers.greetAll();
-        })).onSuccess(greeted -> clock.after(1, this::look));
+        })).onSuccess(greeted -> clock.after(1, this::look)).onFailure(e -> clock.run(() -> failed.add(move)));
   }
 
   /** At the leader of the partition. @param voters those that the move was planned for */

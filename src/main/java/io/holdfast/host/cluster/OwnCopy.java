@@ -8,7 +8,6 @@ import io.holdfast.journal.write.VoterIds;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +93,7 @@ final class OwnCopy {
   private void failed(String what, Throwable why, List<String> founders) {
     ReplicatedLog broken = log;
     log = null;
-    if (why instanceof Unavailable || why instanceof RejectedExecutionException) {
+    if (local.router().isClosed()) {
       return; // the host is stopping
     }
     failure = "its copy of partition " + partition + " could not be " + what + " (" + why.getMessage() + ")";

@@ -111,6 +111,14 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     return founders;
   }
 
+  /** The same, but no move is planned to that host or in that partition. Either may be none that exists. */
+  Placement without(String host, int partition) {
+    return new Placement(copies, sites.stream().map(site -> site.host.equals(host) && site.state == State.READY
+        ? new Site(host, State.BUSY, site.isRetired) : site).toList(), groups.stream().map(group ->
+        group.partition == partition ? new Group(partition, null, group.seats, group.objects, group.bytes) : group)
+        .toList());
+  }
+
   /** Safety comes first, then even copies, then even leaders. Empty if all is well, or nothing can be done now. */
   Optional<Move> next() {
     return new Planner().next();

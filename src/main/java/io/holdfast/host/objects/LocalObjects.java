@@ -127,6 +127,10 @@ public final class LocalObjects {
         .map(entry -> entry.name).filter(name -> layout.partitionOf(name) == partition).toList();
   }
 
+  int partitionOf(String name) {
+    return directory.layout().partitionOf(name);
+  }
+
   /** How many durable objects of that partition are here. */
   int lastingIn(int partition) {
     return lasting.get(partition);
@@ -412,7 +416,7 @@ public final class LocalObjects {
         }
       }
     }
-    leaving.keySet().removeIf(name -> directory.layout().partitionOf(name) == partition);
+    leaving.keySet().removeIf(name -> partitionOf(name) == partition);
     return Future.join(ends);
   }
 

@@ -173,7 +173,7 @@ public final class Partition implements Replica {
           + "now; repeat the call");
       Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
       objects.accounts().follow(index);
-      services.unfit().clear();
+      services.unfit().forget(name -> objects.partitionOf(name) == index);
       sessions.disown();
     }
     replayed = empty();

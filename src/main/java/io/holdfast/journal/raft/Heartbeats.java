@@ -36,6 +36,12 @@ final class Heartbeats {
     appender = next;
   }
 
+  /** Whether this voter sends entries to the follower. */
+  boolean hasAppender() {
+    LogAppender now = appender;
+    return now != null && now.isRunning();
+  }
+
   /** Call this every {@value #EVERY_MS} ms, on one thread. Never waits. */
   void tick() {
     LogAppender now = appender;

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -19,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -54,6 +56,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private static final long WATCH_EVERY_MS = 250;
+  private static final long FORGET_EVERY_MS = 10_000;
 
   /** Ratis makes this by its name, so it must be public. */
   public static final class OfVoters implements RpcType {
@@ -91,6 +94,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final Candidacy candidacy;
   private final VoterListener.Addressee inbox = new VoterListener.Addressee(this::answer, this::closed);
   private final VoterTransport first; // that of partition 0, which has the listener; null if this is it
+  private Set<String> strangers = Set.of(); // at the latest look; belongs to the watchdog
   private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
   private volatile boolean closed;
@@ -177,6 +181,19 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
         WATCH_EVERY_MS, TimeUnit.MILLISECONDS);
     watchdog.scheduleWithFixedDelay(() -> others.values().forEach(other -> other.heartbeats().tick()),
         Heartbeats.EVERY_MS, Heartbeats.EVERY_MS, TimeUnit.MILLISECONDS);
+    if (!isOfFirstPartition()) {
+      watchdog.scheduleWithFixedDelay(this::forgetStrangers, FORGET_EVERY_MS, FORGET_EVERY_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Each copy of a partition has a new name. One look cannot tell a former voter from one that is about to come. */
+  private void forgetStrangers() {
+    Set<String> voters = division().stream().flatMap(own -> own.getRaftConf().getAllPeers().stream())
+        .map(peer -> peer.getId().toString()).collect(Collectors.toSet());
+    Set<String> before = strangers;
+    strangers = others.keySet().stream()
+        .filter(id -> !voters.contains(id) && !others.get(id).heartbeats().hasAppender()).collect(Collectors.toSet());
+    strangers.stream().filter(before::contains).forEach(id -> others.remove(id).close());
   }
 
   @Override
