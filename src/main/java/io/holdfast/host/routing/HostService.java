@@ -295,8 +295,7 @@ public final class HostService implements HostOperations {
     } else if (at.isPresent()) {
       return ask(at.get(), "create", type, name, wanted.given());
     } else if (name.isPresent() && directory.layout().keyOf(name.get()) != null) {
-      return Future.failedFuture(new BadArguments("no type is called '" + HoldfastException.shortened(type) + "' at "
-          + "this host, and an object that lives in a worker cannot have a {tag}; use a name without one"));
+      return Future.failedFuture(unknownType(type, "An object that lives in a worker needs a name without a {tag}"));
     } else if (!standIns.areHere()) {
       return Future.failedFuture(unknownType(type));
     }
@@ -321,9 +320,12 @@ public final class HostService implements HostOperations {
   }
 
   private BadArguments unknownType(String type) {
+    return unknownType(type, "For a class of your own, " + SharedPool.HOW_TO_ATTACH);
+  }
+
+  private BadArguments unknownType(String type, String advice) {
     return new BadArguments("no type is called '" + HoldfastException.shortened(type) + "'; this host knows "
-        + String.join(", ", types.sorted().stream().map(ObjectType::name).toList()) + ". For a class of your own, "
-        + SharedPool.HOW_TO_ATTACH);
+        + String.join(", ", types.sorted().stream().map(ObjectType::name).toList()) + ". " + advice);
   }
 
   // ---------------------------------------------------------------- find
