@@ -36,7 +36,8 @@ public record Who(List<Holds> holders, int held, List<Waits> waiting, int waits)
    * @param shares levels of a lock, or permits
    * @param leaseLeftMs when the hold ends by itself; empty if it lasts until the session ends
    * @param token the fencing token, if there is one
-   * @param silentMs since the client's last call, to within a second; empty if this host does not know the client
+   * @param silentMs since the client's last call, to within a second; empty if this host does not know the client.
+   *     For an object outside partition 0, calls of other partitions may count only after 15 s
    */
   public record Holds(String client, String name, String holder, String kind, long shares, long heldMs,
       Optional<Long> leaseLeftMs, Optional<Long> token, Optional<Long> silentMs) {

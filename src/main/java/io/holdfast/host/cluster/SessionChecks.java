@@ -155,7 +155,7 @@ final class SessionChecks implements OtherPartitions {
           for (int i = 0; i < ids.size(); i++) {
             Fields said = Fields.of(answer).list(i);
             if (said.get(1) != null) {
-              own.lives(ids.get(i), said.isTrue(1), said.number(0), ClientInfo.of(said.get(2)));
+              own.lives(ids.get(i), said.isTrue(1), said.number(0), ClientInfo.of(said.get(2)), said.number(3));
             } else if (!own.isOver(ids.get(i))) {
               own.end(ids.get(i), said.number(0));
             }
@@ -207,7 +207,7 @@ final class SessionChecks implements OtherPartitions {
       Session session = sessions.findOrExpect(id);
       return session == null || !sessions.enlist(id, asker) ? end(id, 0).map(floor -> (Value) Value.list(floor))
           : Future.<Value>succeededFuture(Value.list(Value.of(session.floor()), Value.of(sessions.isAway(id)),
-              session.client().toValue()));
+              session.client().toValue(), Value.of(clock.nowMs() - session.lastCallMs())));
     }).toList();
     return Future.all(answers).map(all -> Value.list(all.<Value>list()));
   }

@@ -132,12 +132,13 @@ public final class PartitionSessions implements LoggedSessions {
 
   // ---------------------------------------------------------------- what partition 0 says
 
-  public void lives(String id, boolean isAway, long floor, ClientInfo client) {
+  public void lives(String id, boolean isAway, long floor, ClientInfo client, long silentMs) {
     Session session = term.sessions.get(id);
     if (session != null) {
       session.advanceFloor(floor);
       session.isAway(isAway);
       session.client(client);
+      session.calledElsewhere(clock.nowMs() - silentMs);
     }
   }
 
@@ -237,7 +238,11 @@ public final class PartitionSessions implements LoggedSessions {
   @Override
   public Client client(String id) {
     Client known = ofNode.client(id);
-    Session session = id == null || !known.name().isEmpty() ? null : term.sessions.get(id);
-    return session == null ? known : new Client(session.client().name(), Optional.empty());
+    Session session = id == null ? null : term.sessions.get(id);
+    if (session == null) {
+      return known;
+    }
+    long silentMs = Math.min(clock.nowMs() - session.lastCallAnywhereMs(), known.silentMs().orElse(Long.MAX_VALUE));
+    return new Client(known.name().isEmpty() ? session.client().name() : known.name(), Optional.of(silentMs));
   }
 }

@@ -73,6 +73,7 @@ public final class Session {
   private long calls; // written by the connection's event loop, read by anybody: it may be a little behind
   private boolean isHeard; // likewise: there was a call since the last sweep
   private volatile long lastCallMs; // to within a sweep: calls read no clock for it
+  private volatile long lastCallElsewhereMs = Long.MIN_VALUE; // in other partitions, as partition 0 has said
   private long sweptFloor;
   private long reportedFloor; // on the core's thread
   private Iterator<SessionLedger.Member> sweeping; // null between sweeps
@@ -228,6 +229,14 @@ public final class Session {
   /** When the client made its last call, to within {@link SessionTable#SWEEP_EVERY_MS}. */
   public long lastCallMs() {
     return lastCallMs;
+  }
+
+  void calledElsewhere(long atMs) {
+    lastCallElsewhereMs = atMs;
+  }
+
+  long lastCallAnywhereMs() {
+    return Math.max(lastCallMs, lastCallElsewhereMs);
   }
 
   /** Notices new calls. Only one thread at a time may call this. */
