@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -117,6 +118,13 @@ public final class ClusterOfHosts implements AutoCloseable {
       }
     }
     throw new AssertionError("no host owned the objects within " + OWNER_S + " s: " + logs());
+  }
+
+  /** As the host of that client knows it. */
+  HostProcess leaderOfFirstPartition(SharedObjects client) throws InterruptedException {
+    String address = Calls.await(client.host().clusterStatus(), "the status").hosts().stream()
+        .filter(ClusterHost::owner).findAny().orElseThrow().address();
+    return places.stream().filter(place -> place.cluster.equals(address)).findAny().orElseThrow().host;
   }
 
   /** The hosts that do not own the objects. */

@@ -23,6 +23,7 @@ public final class HostProcess {
   public static final String KEY = "the key of a cluster of tests";
   /** For {@link HostLogs}. */
   static final Set<HostProcess> STARTED = new CopyOnWriteArraySet<>();
+  static final String LAUNCHER = Path.of("holdfast").toAbsolutePath().toString();
   private static final long START_S = 120;
   private static final long STOP_S = 60;
   private static final String READY = "READY ";
@@ -36,6 +37,7 @@ public final class HostProcess {
   private List<String> prefix = List.of();
   private Process process; // null before the first start
   private String classPath = HostJvm.CLASS_PATH;
+  private String launcherOptions; // null unless the launcher starts it
 
   /**
    * Starts nothing yet.
@@ -63,6 +65,12 @@ public final class HostProcess {
     return this;
   }
 
+  /** From its next start on, {@code ./holdfast} starts it. @param javaOptions its {@code HOLDFAST_JAVA_OPTS} */
+  public HostProcess byLauncher(String javaOptions) {
+    launcherOptions = javaOptions;
+    return this;
+  }
+
   /** From its next start on, it is of another version. @param classes has those that differ; empty for none */
   void replaceVersion(String classes) {
     classPath = classes.isEmpty() ? HostJvm.CLASS_PATH : classes + File.pathSeparator + HostJvm.CLASS_PATH;
@@ -76,7 +84,8 @@ public final class HostProcess {
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
-    List<String> command = HostJvm.commandInCluster("-Xmx" + System.getProperty(HEAP, "256m"));
+    List<String> command = launcherOptions != null ? new ArrayList<>(List.of(LAUNCHER))
+        : HostJvm.commandInCluster("-Xmx" + System.getProperty(HEAP, "256m"));
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--data", data().toString()));
     if (!arguments.contains("--http")) {
@@ -87,6 +96,9 @@ public final class HostProcess {
     Files.createDirectories(directory);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("HOLDFAST_AUTHKEY", KEY);
+    if (launcherOptions != null) {
+      builder.environment().put("HOLDFAST_JAVA_OPTS", launcherOptions);
+    }
     synchronized (this) {
       start = said.size();
     }
@@ -148,6 +160,10 @@ public final class HostProcess {
     return process != null && process.isAlive();
   }
 
+  public long pid() {
+    return process.pid();
+  }
+
   /** What its process has used of all processors. */
   public Duration processorTime() {
     return process.info().totalCpuDuration().orElseThrow();
@@ -202,6 +218,13 @@ public final class HostProcess {
   @Override
   public String toString() {
     return directory.getFileName().toString();
+  }
+
+  /** After {@link #close}: it writes to its directory until then. */
+  public void awaitEnd() {
+    if (process != null) {
+      process.onExit().join();
+    }
   }
 
   public void close() {

@@ -5,12 +5,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.host.HostOperations.Listed;
+import io.holdfast.host.LocalCluster;
+import io.holdfast.journal.Events;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.types.SharedCounter;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.net.URL;
@@ -22,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three hosts of a released version, with its own libraries, are replaced by those of this build while clients use
- * them. See {@code src/test/released/README.md}.
+ * them. Then the cluster is divided into partitions. See {@code src/test/released/README.md}.
  */
 @LongTest
 @ExtendWith(HostLogs.class)
@@ -40,6 +48,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedUpgradeIT {
   private static final String RELEASED_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in those jars
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
+  private static final int PARTITIONS = 12;
+  /** Braces and slashes meant nothing in a name. */
+  private static final List<String> FORMER_NAMES = List.of("{ann}visits", "{ann}/cart", "{bob}", "{a/b}c", "{{x}}y",
+      "{}empty", "{open", "late{tag}", "cart/7", "cart/{ann}7", "/", "a/b/c");
 
   @TempDir
   private Path directory;
@@ -68,12 +80,16 @@ class ReleasedUpgradeIT {
 
   @ParameterizedTest
   @MethodSource("released")
-  void oneHostAfterTheOtherIsReplacedAndNoCallFails(Path jar) throws Exception {
+  void oneHostAfterTheOtherIsReplacedThenTheClusterIsDividedAndNoCallFails(Path jar) throws Exception {
     assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
     startCluster(jar);
     HostProcess owner = cluster.owner();
     List<HostProcess> others = cluster.others();
     assertThat(values("write", owner)).endsWith("values are written");
+    SharedObjects objects = cluster.connect(vertx, owner, others.get(0), others.get(1));
+    for (String name : FORMER_NAMES) {
+      Calls.await(objects.counter(name).add(name.hashCode()), name);
+    }
     for (HostProcess host : cluster.hosts()) {
       clients.add(new CountingClient(cluster.connect(vertx, host, owner, others.get(0), others.get(1)), "at-" + host));
     }
@@ -95,12 +111,40 @@ class ReleasedUpgradeIT {
           line -> line.contains("all hosts that vote read protocol " + protocol));
     }
     awaitAnswers();
+    divide(objects);
+    awaitAnswers();
     for (CountingClient client : clients) {
       client.close();
       assertThat(client.mistakes()).isEmpty();
       assertThat(client.failures()).isEmpty();
     }
     assertThat(values("check", others.get(1))).endsWith("values are there");
+  }
+
+  private void divide(SharedObjects objects) throws Exception {
+    command(cluster.owner(), "partitions", String.valueOf(PARTITIONS));
+    EvenPartitions.await(objects.host(), PARTITIONS, 3);
+    List<String> tagged = IntStream.range(0, 10 * PARTITIONS).mapToObj(n -> "{new" + n + "}visits").toList();
+    Calls.await(Future.all(tagged.stream().map(name -> objects.counter(name).add(name.hashCode())).toList()),
+        "new objects");
+    Events.until(() -> LocalCluster.await(objects.host().partitions(), "the partitions").stream()
+        .allMatch(partition -> partition.objects() > 0), "objects in each partition");
+
+    // The next leader of partition 0 has only the log to know which tags were in use.
+    HostProcess leader = cluster.leaderOfFirstPartition(objects);
+    leader.stop();
+    leader.start().awaitReady();
+
+    List<String> names = Stream.concat(FORMER_NAMES.stream(), tagged.stream()).toList();
+    for (String name : names) {
+      assertThat(Calls.await(objects.call(name, "get"), name)).as(name).isEqualTo(Value.of(name.hashCode()));
+    }
+    assertThat(Calls.await(objects.host().list("", "counter", "", 1_000), "a listing").objects())
+        .extracting(Listed::name).doesNotHaveDuplicates().containsAll(names);
+    SharedCounter later = objects.counter("{ann}later");
+    Calls.await(later.add(1), "a new object with a former tag");
+    Calls.await(objects.together(calls -> List.of(later, objects.counter("{ann}visits"), objects.counter("cart/7"))
+        .forEach(counter -> calls.of(counter).add(1))), "a batch with objects that were there before");
   }
 
   private void startCluster(Path jar) throws Exception {
@@ -127,9 +171,12 @@ class ReleasedUpgradeIT {
   }
 
   private void makeLeader(HostProcess host) throws Exception {
-    Place place = cluster.placeOf(host);
+    command(host, "move", cluster.placeOf(host).cluster());
+  }
+
+  private void command(HostProcess at, String name, String argument) throws Exception {
     List<String> command = HostJvm.command();
-    command.addAll(List.of("cluster", "move", "--at", place.bridge(), place.cluster()));
+    command.addAll(List.of("cluster", name, "--at", cluster.placeOf(at).bridge(), argument));
     require(command, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY));
   }
 

@@ -59,15 +59,23 @@ final class Shoppers {
 
   private final Vertx vertx;
   private final SharedObjects objects;
+  private final long pauseMs;
   private final AtomicInteger customers = new AtomicInteger();
   private final AtomicInteger calls = new AtomicInteger();
   private final Map<String, Integer> added = new ConcurrentHashMap<>(); // by "cart article"
   private final Map<String, Integer> doubtful = new ConcurrentHashMap<>(); // the same of calls that said Unknown
   private final List<String> failures = new CopyOnWriteArrayList<>();
+  private final List<String> errors = new CopyOnWriteArrayList<>(); // also those that a fault may cause
   private final List<Future<Void>> ended = new ArrayList<>();
   private volatile boolean stopped;
 
   Shoppers(Vertx vertx, SharedObjects objects) {
+    this(vertx, objects, PAUSE_MS);
+  }
+
+  /** @param pauseMs between two customers at each of the tills */
+  Shoppers(Vertx vertx, SharedObjects objects, long pauseMs) {
+    this.pauseMs = pauseMs;
     this.vertx = vertx;
     this.objects = objects;
     for (int seed = 0; seed < AT_ONCE; seed++) {
@@ -91,18 +99,26 @@ final class Shoppers {
     }
     boolean pays = random.nextBoolean();
     Future.join(answers).transform(all -> pays ? cart.pay() : Future.succeededFuture())
-        .onComplete(done -> vertx.setTimer(PAUSE_MS, later -> shop(random, end)));
+        .onComplete(done -> vertx.setTimer(pauseMs, later -> shop(random, end)));
   }
 
   private void note(String entry, int count, Throwable failure) {
     if (failure == null) {
       added.merge(entry, count, Integer::sum);
       calls.incrementAndGet();
-    } else if (failure instanceof Unknown) {
+      return;
+    }
+    errors.add(failure.toString());
+    if (failure instanceof Unknown) {
       doubtful.merge(entry, count, Integer::sum);
     } else if (!(failure instanceof Unavailable || failure instanceof HoldfastException.Timeout)) {
       failures.add(failure.toString());
     }
+  }
+
+  /** The calls that have failed or may not have run. */
+  List<String> errors() {
+    return List.copyOf(errors);
   }
 
   /** Waits until so many more articles were added. */

@@ -36,6 +36,7 @@ final class CaseRun {
   private static final AtomicLong RUNS = new AtomicLong();
 
   private final ContractCase run;
+  private final String tag;
   private final String through;
   private final Supplier<CallPath> connect;
   private final Network network;
@@ -60,8 +61,9 @@ final class CaseRun {
     }
   }
 
-  private CaseRun(ContractCase run, String through, Supplier<CallPath> connect, Network network,
+  private CaseRun(ContractCase run, String tag, String through, Supplier<CallPath> connect, Network network,
       boolean tellsArguments) {
+    this.tag = tag;
     this.network = network;
     this.run = run;
     this.through = through;
@@ -81,7 +83,13 @@ final class CaseRun {
   /** As above, for cases that may break connections. */
   static void of(ContractCase run, String through, Supplier<CallPath> connect, Network network,
       boolean tellsArguments) {
-    CaseRun now = new CaseRun(run, through, connect, network, tellsArguments);
+    tagged(run, "", through, connect, network, tellsArguments);
+  }
+
+  /** As above. @param tag begins each name, such as <code>{ann}</code> */
+  static void tagged(ContractCase run, String tag, String through, Supplier<CallPath> connect, Network network,
+      boolean tellsArguments) {
+    CaseRun now = new CaseRun(run, tag, through, connect, network, tellsArguments);
     try {
       now.makeObjects();
       now.steps();
@@ -174,7 +182,7 @@ final class CaseRun {
     if (alias instanceof Map<?, ?>) {
       return ((StringValue) pattern.value(alias)).value();
     }
-    return alias.equals(ContractCase.HOST) ? HOST_NAME : run.file() + "-" + number + "-" + alias;
+    return alias.equals(ContractCase.HOST) ? HOST_NAME : tag + run.file() + "-" + number + "-" + alias;
   }
 
   private Arguments arguments(Object args) {

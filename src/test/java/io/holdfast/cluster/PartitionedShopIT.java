@@ -1,0 +1,125 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.ShopExample;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.Shoppers.Stock;
+import io.holdfast.host.HostOperations.PartitionStatus;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The shop of {@code examples/java-actors} with 12 partitions, on hosts that the launcher starts. */
+@LongTest
+@ExtendWith(HostLogs.class)
+@StartsCluster
+class PartitionedShopIT {
+  private static final int PARTITIONS = 12;
+  /** Six hosts share the processors. So they wait longer before an election, and the customers take their time. */
+  private static final String JAVA_OPTIONS = HostJvm.SHORT_LIVED + " -Xmx256m -Dshop.patience=1"
+      + " -Dholdfast.test.electionTimeoutMs=2000 -Dhazelcast.partition.count=13";
+  private static final long PAUSE_MS = 200;
+  /** What Vert.x says about a machine that gives its threads no time. */
+  private static final Pattern OF_MACHINE = Pattern.compile("VertxException: Thread blocked(\n\tat .*)*+");
+  private static final Pattern TROUBLE = Pattern.compile(" ERROR |^\\s+at |^Exception in thread");
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private ClusterOfHosts cluster;
+  private SharedObjects objects;
+  private Shoppers shoppers;
+
+  @BeforeEach
+  void begin() throws Exception {
+    cluster = new ClusterOfHosts(directory);
+    Path classes = directory.resolve("classes");
+    ShopExample.compile(classes);
+    Path settings = Files.writeString(directory.resolve("settings.json"), "{\"cluster\": {\"replaceAfterMs\": 5000}}");
+    String[] arguments = {"--expect", "3", "--partitions", String.valueOf(PARTITIONS), "--config", settings.toString(),
+        "--classpath", classes.toString(), "--actors", "shop.CartActor,shop.StockActor",
+        "--declare", "abandoned=queue"};
+    cluster.add(3, arguments);
+    cluster.add(3, arguments); // the first three do not know these
+    cluster.hosts().forEach(host -> host.byLauncher(JAVA_OPTIONS));
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    cluster.close();
+    cluster.hosts().forEach(HostProcess::awaitEnd);
+    Calls.await(vertx.close(), "the end of Vert.x");
+  }
+
+  @Test
+  void stockAndCartsAgreeWhileTheClusterGrowsLosesAHostAndShrinks() throws Exception {
+    List<HostProcess> first = cluster.hosts().subList(0, 3);
+    List<HostProcess> later = cluster.hosts().subList(3, 6);
+    start(first);
+    objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+    Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
+    shoppers = new Shoppers(vertx, objects, PAUSE_MS);
+    shopOn(3);
+
+    start(later);
+    shopOn(6);
+
+    HostProcess lost = cluster.leaderOfFirstPartition(objects); // it has the sessions, and places the partitions
+    lost.kill();
+    shopOn(5);
+
+    for (HostProcess host : first.stream().filter(each -> each != lost).toList()) {
+      remove(host, later.get(2));
+      host.stop();
+    }
+    assertThat(shopOn(3)).allMatch(partition -> partition.objects() > 0, "has actors");
+
+    shoppers.audit();
+    assertThat(shoppers.errors()).isEmpty();
+    assertThat(Calls.await(objects.actor(Stock.class, "untouched").reserved(), "a read")).isEqualTo(7);
+    assertThat(OF_MACHINE.matcher(cluster.logs()).replaceAll("").lines().filter(TROUBLE.asPredicate()))
+        .isEmpty();
+  }
+
+  private static void start(List<HostProcess> hosts) throws Exception {
+    for (HostProcess host : hosts) {
+      host.start();
+    }
+    for (HostProcess host : hosts) {
+      host.awaitReady();
+    }
+  }
+
+  /** Waits until so many hosts share the partitions evenly, and serve. */
+  private List<PartitionStatus> shopOn(int hosts) throws InterruptedException {
+    shoppers.awaitCalls(100);
+    List<PartitionStatus> partitions = EvenPartitions.await(objects.host(), PARTITIONS, hosts);
+    shoppers.awaitCalls(100);
+    return partitions;
+  }
+
+  private void remove(HostProcess host, HostProcess at) throws Exception {
+    try (HoldfastProcess command = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY),
+        List.of(HostProcess.LAUNCHER, "cluster", "remove", "--at", cluster.placeOf(at).bridge(),
+            cluster.placeOf(host).cluster()))) {
+      assertThat(command.endsWithin(TimeUnit.MINUTES.toMillis(10))).as("%s is empty", host).isTrue();
+      Ended ended = command.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+    }
+  }
+}
