@@ -43,7 +43,8 @@ class PlantedBugsTest {
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though"),
     ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.cluster.SessionChecks", "Collections.max(all.<Long>list())", "floor",
         "has come back"),
-    SENDS_MESSAGES_TO_OTHER_PARTITIONS_ONLY_ONCE("actor.MessageRelay", "failure() instanceof Unknown", "false", ""),
+    TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES("actor.MessageRelay", "Math.min(earliest, latest + 1)",
+        "latest + 1_000", "every message of an actor has arrived"),
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another");
 
     private final String name;

@@ -178,7 +178,8 @@ public final class ClusterDirectory implements Directory {
   private void lookWhileStarting() {
     lookWhoIsOldest();
     division.look();
-    peers.refusal().ifPresent(why -> ready.tryFail(new Denied(why)));
+    // A member that has found nobody at first meets the others only when Hazelcast merges them.
+    peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
     if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && hasPartitions()) {
       ready.tryComplete();
     } else if (!ready.future().isComplete()) {

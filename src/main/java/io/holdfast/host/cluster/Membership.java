@@ -2,6 +2,7 @@ package io.holdfast.host.cluster;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Finds the nodes that may belong to the cluster. Whether one is alive, only its link can say. Thread-safe. */
@@ -18,6 +19,11 @@ public interface Membership {
 
   /** Whether the program of each node has made its Vert.x itself, and so none has a secret. */
   boolean areAllPlain();
+
+  /** Why this node does not belong to those that were there before it; empty if it does. */
+  default Optional<String> refusal() {
+    return Optional.empty();
+  }
 
   /** Calls the task, on any thread, whenever {@link #nodes} has changed. */
   Future<Void> listen(Runnable changed);

@@ -44,6 +44,7 @@ public final class ClusterMembers implements Membership {
   private final Vertx vertx;
   private final HazelcastInstance hazelcast;
   private volatile List<String> nodes = List.of();
+  private volatile Optional<String> refusal = Optional.empty();
   private volatile UUID listening;
 
   public ClusterMembers(Vertx vertx, HazelcastInstance hazelcast) {
@@ -105,6 +106,7 @@ public final class ClusterMembers implements Membership {
   private synchronized void refresh() {
     nodes = hazelcast.getCluster().getMembers().stream().filter(member -> difference(member).isEmpty())
         .map(member -> member.getAttribute(NODE_ID)).filter(Objects::nonNull).toList();
+    refusal = refusalByOlder();
   }
 
   @Override
@@ -124,11 +126,16 @@ public final class ClusterMembers implements Membership {
     return hazelcast.getCluster().getMembers().stream().allMatch(member -> checks(member).isEmpty());
   }
 
+  @Override
+  public Optional<String> refusal() {
+    return refusal;
+  }
+
   /**
    * Why this host does not belong to the older members; empty if it does. One that does not fit the oldest is refused
    * itself, and does not count. The oldest alone cannot tell, because it may accept two keys.
    */
-  public Optional<String> refusal() {
+  private Optional<String> refusalByOlder() {
     List<Member> older = hazelcast.getCluster().getMembers().stream().takeWhile(each -> !each.localMember()).toList();
     return older.stream().filter(member -> member == older.get(0)
             || otherCheck(older.get(0), member).isEmpty() && protocol(older.get(0)).fits(protocol(member)))

@@ -36,7 +36,7 @@ class SessionRegistryTest {
   }
 
   @Test
-  void anEndedSessionLeavesNothing() {
+  void anEndedSessionLeavesNothingButItsLastFloor() {
     kept.opened(session("a"));
     kept.dropped(new CallNumber("a", 9), 0);
     kept.progress(List.of(progress("a", 5)));
@@ -44,7 +44,7 @@ class SessionRegistryTest {
     assertThat(kept.all()).isEmpty();
     assertThat(kept.records()).isEmpty();
     assertThat(kept.known()).isEmpty();
-    assertThat(kept.floor("a")).isZero();
+    assertThat(kept.floor("a")).isEqualTo(5);
     kept.progress(List.of(progress("a", 6))); // an object that forgets the session
     assertThat(kept.known()).isEmpty();
   }
