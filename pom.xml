@@ -24,6 +24,8 @@
     <!-- the launcher builds to another name, then replaces the jar atomically -->
     <run.jar>${project.build.directory}/holdfast-run.jar</run.jar>
     <documented.sources>${project.build.directory}/documented-sources</documented.sources>
+    <!-- what the archive has as javadoc/. Only a release makes it; other builds must not pack an old one -->
+    <archive.javadoc>${project.build.directory}/no-javadoc</archive.javadoc>
     <image.architecture>amd64</image.architecture>
     <ratis.version>3.3.0</ratis.version>
     <junit.version>5.13.4</junit.version>
@@ -502,10 +504,24 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Prelease package also makes the jar of Javadoc that a release has -->
+      <!-- mvn -Prelease package also makes the Javadoc, as a jar and in the archive -->
       <id>release</id>
+      <properties>
+        <archive.javadoc>${project.build.directory}/reports/apidocs</archive.javadoc>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- a phase before the Javadoc: within one phase, the order depends on how Maven merges profiles -->
+                <id>documented-sources</id>
+                <phase>process-classes</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
@@ -520,11 +536,22 @@
             </configuration>
             <executions>
               <execution>
+                <!-- a phase before the archive -->
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <holdfast.release>true</holdfast.release>
+              </systemPropertyVariables>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive, unpacked where its user can write nothing. */
@@ -126,6 +128,16 @@ class ArchiveIT {
   void theReadmeLeadsOnlyToFilesThatAreThere() throws Exception {
     assertThat(Pattern.compile("]\\(([^)#:]+)").matcher(Files.readString(release.resolve("README.md"))).results()
         .map(link -> release.resolve(link.group(1))).toList()).hasSizeGreaterThan(20).allMatch(Files::exists);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "holdfast.release", matches = "true", disabledReason = "needs mvn -Prelease")
+  void aReleaseHasTheJavadocOfTheApi() {
+    Path javadoc = release.resolve("javadoc");
+    assertThat(javadoc.resolve("index.html")).content(UTF_8).contains("io.holdfast.types")
+        .doesNotContain("io/holdfast/cli/");
+    assertThat(javadoc.resolve("io/holdfast/types/SharedQueue.html")).content(UTF_8)
+        .contains("Adds an item. Waits while the queue is full.");
   }
 
   /** Does as root what the unit has systemd do. The group of the other user stands for that of the service. */
