@@ -65,6 +65,14 @@ def returns_time(operation):
         re.search(r"Returns [^.;]*milliseconds", operation["doc"]))
 
 
+def in_python_units(described: dict) -> str:
+    """The doc of a type. Python takes its options in seconds, and without the unit in their names."""
+    doc = described["doc"]
+    for name in (each["name"] for each in described.get("options", []) if each["name"].endswith("_ms")):
+        doc = doc.replace(name + " milliseconds", name + " seconds").replace(name, "`%s`" % name[:-3])
+    return doc
+
+
 def seconds(operation):
     """Its doc. Here parameters and bare results are in seconds, and their names do not say so."""
     doc = operation["doc"]
@@ -169,7 +177,7 @@ def class_of(name, described, base, operations, taken, awaitable):
     yield ""
     yield ""
     yield "class %s(%s%s):" % (name, base, ", Generic[%s]" % ", ".join(variables) if variables else "")
-    yield from ("    " + line for line in textwrap.wrap('"""%s"""' % described["doc"], WIDTH - 4))
+    yield from ("    " + line for line in textwrap.wrap('"""%s"""' % in_python_units(described), WIDTH - 4))
     yield ""
     names = {identifier(each["name"]) for each in operations}
     for operation in operations:

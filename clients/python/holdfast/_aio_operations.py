@@ -340,7 +340,7 @@ class ArrayOperations(ObjectOperations):
 
 class BarrierOperations(ObjectOperations):
     """A place where a fixed number of parties wait for each other; then all go on, and the barrier can be used again.
-    Options: parties, how many; timeout_ms, how long an await without a limit of its own may take, null for ever. If a
+    Options: parties, how many; `timeout`, how long an await without a limit of its own may take, null for ever. If a
     waiting party leaves, because its wait ends, it is cancelled or its session ends, the barrier breaks and all that
     wait fail with BrokenBarrierError. There is no action to run, as Python's Barrier has: the host runs no code of its
     callers."""
@@ -974,10 +974,10 @@ class LatchOperations(ObjectOperations):
 
 
 class LimiterOperations(ObjectOperations):
-    """Limits how often all callers together do something: however a window of per_ms milliseconds is placed, at most
-    limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, 1 ms to 30 days. Nobody gives a
-    permit back: it counts for per_ms and up to one hundredth longer, also through restarts of the host. Waiting callers
-    are served in order of arrival."""
+    """Limits how often all callers together do something: however a window of `per` seconds is placed, at most limit
+    permits are given in it. Options: limit, 1 to 1,000,000,000, and `per`, 1 ms to 30 days. Nobody gives a permit back:
+    it counts for `per` and up to one hundredth longer, also through restarts of the host. Waiting callers are served in
+    order of arrival."""
 
     def acquire(self, permits: int = 1, timeout: Optional[Time] = None) -> Answer[bool]:
         """Takes permits, all or none. Waits until there are enough. Returns true, or false if the wait ends first.
@@ -1277,7 +1277,7 @@ class PoolOperations(ObjectOperations, Generic[V]):
     """Runs people's own code in attached workers. A worker is a client that offers functions and classes, and then
     takes calls in a loop. Callers wait for the answer. Options: calls, how many calls may be unanswered at the same
     time; bytes, how many bytes their arguments may take together, roughly; workers, how many workers may be attached;
-    patience_ms, how long calls wait for another worker when the last one that offered what they need is gone. A pool
+    `patience`, how long calls wait for another worker when the last one that offered what they need is gone. A pool
     lives in memory; a cluster keeps which workers are attached."""
 
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None,

@@ -88,6 +88,13 @@ class PythonClientIT extends ContractHost {
     }
   }
 
+  @Test
+  void itsReferenceIsFreshOnEveryPython() throws IOException {
+    for (PythonScript.Interpreter python : pythons()) {
+      PythonScript.unittest(python, Map.of(), SECONDS, "tests.test_reference");
+    }
+  }
+
   /** Without the tests that say the same on each version. */
   @Test
   void theOldestPythonUsesObjectsInTheSameWay() throws IOException {
