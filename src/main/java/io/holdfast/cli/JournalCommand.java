@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "journal", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Back up a host, also while it runs. Inspect, check, repair or restore the data of a stopped one.",
-      "docs/durability.md describes the files."
+      "docs/journal-format.md describes the files."
     },
     subcommands = {JournalCommand.Inspect.class, JournalCommand.Verify.class, JournalCommand.Recover.class,
         ExportCommand.class, JournalCommand.Import.class},

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Converts records to bytes and back. The form is described in docs/durability.md: a byte for the kind, then the
+ * Converts records to bytes and back. The form is described in docs/journal-format.md: a byte for the kind, then the
  * components. Every later version must be able to read what this one has written.
  */
 @ApiStatus.Internal

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Writes an export: lines of JSON, as described in docs/durability.md. */
+/** Writes an export: lines of JSON, as described in docs/journal-format.md. */
 @ApiStatus.Internal
 public final class ExportWriter {
   /** The longest line that can be read again. */

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Records are written, byte for byte, as docs/durability.md shows them. */
+/** Records are written, byte for byte, as docs/journal-format.md shows them. */
 class RecordBytesTest {
   /** Facts of a type that is in no host. */
   sealed interface Fact {
@@ -39,7 +39,7 @@ class RecordBytesTest {
 
   private static void written(byte[] bytes, String hex) throws Exception {
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(hex.replace(" ", ""));
-    assertThat(Files.readString(Path.of("docs/durability.md"))).as("the page").contains(hex);
+    assertThat(Files.readString(Path.of("docs/journal-format.md"))).as("the page").contains(hex);
     RecordCodec.decode(bytes, 0, bytes.length, record -> { });
   }
 
@@ -88,7 +88,7 @@ class RecordBytesTest {
     byte[] bytes = RecordCodec.encode(layout);
     assertThat(new String(bytes, 3, bytes.length - 3, StandardCharsets.UTF_8)).isEqualTo(json);
     assertThat(HexFormat.of().formatHex(bytes, 0, 3)).isEqualTo("08a401");
-    assertThat(Files.readString(Path.of("docs/durability.md"))).contains("08 a401 " + json);
+    assertThat(Files.readString(Path.of("docs/journal-format.md"))).contains("08 a401 " + json);
     List<StoredRecord> read = new ArrayList<>();
     RecordCodec.decode(bytes, 0, bytes.length, read::add);
     assertThat(read).containsExactly(layout);
@@ -101,7 +101,7 @@ class RecordBytesTest {
     byte[] bytes = Entry.end(entry);
     String hex = "02 03 ac02 0505036e2f31 " + HexFormat.of().formatHex(bytes, bytes.length - 4, bytes.length);
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(hex.replace(" ", ""));
-    assertThat(Files.readString(Path.of("docs/durability.md"))).contains(hex);
+    assertThat(Files.readString(Path.of("docs/journal-format.md"))).contains(hex);
   }
 
   @Test
