@@ -130,6 +130,18 @@ class ExamplesIT {
   }
 
   @Test
+  void thePythonClientLeasesAJob() throws Exception {
+    assumePython();
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
+      Ended ended = python(Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()),
+          EXAMPLES.resolve("python-client/jobs.py").toString(), host.awaitBridge(), "data/authkey").ended();
+      assertThat(ended.out()).as("%s", ended).containsExactly("{'number': 7}");
+      assertThat(ended.code()).as("%s", ended).isZero();
+      assertShown("python-client/README.md", "jobs.py", "{'number': 7}");
+    }
+  }
+
+  @Test
   void aPageOfPythonIsAClient() throws Exception {
     assumePython();
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an application gets with the artifact {@code io.holdfast:holdfast}, and what it does not get. */
 @LongTest
 class JavaArtifactIT {
-  private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern OPTIONAL = Pattern.compile(
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
@@ -63,7 +62,7 @@ class JavaArtifactIT {
 
   /** In an empty project, with the dependencies that Maven finds. */
   @Test
-  void theProgramsOfTheReadmeAndOfAnExampleRun() throws Exception {
+  void theProgramsOfTheGuideAndOfAnExampleRun() throws Exception {
     runPrograms("");
   }
 
@@ -96,19 +95,11 @@ class JavaArtifactIT {
   }
 
   private void runPrograms(String managed) throws Exception {
-    String readme = Files.readString(Path.of("README.md")).replaceAll("(?s).*\n## From Java\n(.*?)\n## .*", "$1");
-    String dependency = "";
-    List<String> commands = List.of();
-    for (var block : BLOCK.matcher(readme).results().toList()) {
-      String text = block.group(2);
-      switch (block.group(1)) {
-        case "xml" -> dependency = text;
-        case "java" ->
-            Files.writeString(directory.resolve(text.replaceAll("(?s).*public class (\\w+).*", "$1.java")), text);
-        default -> commands = text.lines().toList();
-      }
-    }
-    writeProject(managed, dependency, "");
+    String guide = Files.readString(Path.of("docs/java.md"));
+    String section = guide.replaceAll("(?s).*\n## First program\n(.*?)\n## .*", "$1");
+    Files.writeString(directory.resolve("Jobs.java"), ReadmeIT.blocks("java", section).get(0));
+    List<String> commands = ReadmeIT.blocks("sh", section).get(0).lines().toList();
+    writeProject(managed, ReadmeIT.blocks("xml", guide).get(0), "");
     assertThat(commands).hasSize(2);
 
     Map<String, String> own = withOwnRepository();

@@ -75,8 +75,13 @@ class JavaPageTest {
   }
 
   @Test
+  void theFirstProgramIsTheExample() throws Exception {
+    assertThat(blocks("docs/java.md")).contains(Files.readString(Path.of("examples/java-queue/Jobs.java")).strip());
+  }
+
+  @Test
   void theTestPasses() throws Exception {
-    String test = blocks("docs/java.md").stream().filter(block -> block.startsWith("import ")).findFirst()
+    String test = blocks("docs/java.md").stream().filter(block -> block.contains("class PaintShopTest")).findFirst()
         .orElseThrow();
     SourceCode.compile(directory, "PaintShopTest", test);
     SummaryGeneratingListener results = new SummaryGeneratingListener();

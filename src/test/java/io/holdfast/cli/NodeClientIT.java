@@ -94,16 +94,6 @@ class NodeClientIT {
   }
 
   @Test
-  void theProgramOfTheReadmeRuns() throws Exception {
-    String program = Files.readString(REPOSITORY.resolve("README.md")).replaceAll("(?s).*```js\n(.*?)```.*", "$1");
-    String shown = program.replaceAll("(?s).*console\\.log.*?// (.*?)\n.*", "$1");
-    Files.writeString(directory.resolve("readme.mjs"), program.replace("127.0.0.1:7870", bridge)
-        .replace("'jobs'", "'jobs of the README'")); // other programs here use the name, too
-    Ended ended = NodeProgram.start(directory, "readme.mjs").ended();
-    assertThat(ended.out()).as("%s", ended).containsExactly(shown);
-  }
-
-  @Test
   void programsWithRequireHaveItToo() throws Exception {
     Files.writeString(directory.resolve("old.cjs"), "console.log(typeof require('holdfast').connect);");
     assertThat(NodeProgram.start(directory, "old.cjs").ended().out()).containsExactly("function");

@@ -7,6 +7,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +17,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The README's programs are examples, and its commands, one after the other as a reader types them, print what stands
- * behind them. Only the fixed ports are replaced. JavaArtifactIT runs those for Java programs, and NodeClientIT the
- * program for Node. ClusterGuideIT runs the commands that start three hosts.
+ * behind them. Only the fixed ports are replaced, and the jar is this class path.
  */
 @LongTest
 class ReadmeIT {
@@ -56,7 +57,8 @@ class ReadmeIT {
       examples = files.filter(file -> file.toString().matches(".*\\.(java|py)")).map(ReadmeIT::text).toList();
     }
     for (String language : List.of("java", "python")) {
-      assertThat(blocks(language)).isNotEmpty().allSatisfy(program -> assertThat(examples).contains(program + "\n"));
+      assertThat(blocks(language)).isNotEmpty().allSatisfy(program -> assertThat(examples)
+          .as("an example that ends with%n%s", program).anyMatch(example -> example.endsWith(program + "\n")));
     }
   }
 
@@ -97,11 +99,25 @@ class ReadmeIT {
           words.add(0, "python3");
           compared += shows(line, command.group(3), HoldfastProcess.startCommand(directory, own, words).ended());
         }
+        case "javac" -> compile(words);
         case "mvn" -> assertThat(words).as("what runs this test").containsExactly("verify");
         default -> throw new AssertionError("the README has a command that no test runs: " + line);
       }
     }
     assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(4);
+  }
+
+  /** The last word names the sources, by a pattern that a shell would expand. */
+  private void compile(List<String> words) throws IOException {
+    Path sources = Path.of(words.remove(words.size() - 1));
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(sources.getParent(),
+        sources.getFileName().toString())) {
+      files.forEach(file -> words.add(file.toString()));
+    }
+    words.set(words.indexOf("target/holdfast-run.jar"), System.getProperty("java.class.path"));
+    int output = words.indexOf("-d") + 1;
+    words.set(output, directory.resolve(words.get(output)).toString());
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new))).isZero();
   }
 
   private static void set(Map<String, String> environment, String setting) {

@@ -20,6 +20,7 @@ class GuaranteesPageTest extends ContractHost {
   private static final java.util.regex.Pattern EXAMPLE = java.util.regex.Pattern.compile("(?s)```json\n(.*?)```");
   private static final java.util.regex.Pattern SECTION = java.util.regex.Pattern.compile("(?m)^## (.+)$");
   private static final java.util.regex.Pattern LINK = java.util.regex.Pattern.compile("(?m)^- \\[.*]\\(#([^)]+)\\)$");
+  private static final java.util.regex.Pattern TEST = java.util.regex.Pattern.compile("`(\\w+(?:Test|IT))`");
 
   private static String page() {
     try {
@@ -49,9 +50,17 @@ class GuaranteesPageTest extends ContractHost {
         without.add(section.lines().findFirst().orElse(""));
       }
     }
-    assertThat(without).containsExactly("# What you can rely on", "What is not promised");
+    assertThat(without).containsExactly("# Guarantees", "Consistency model", "What is not promised");
     assertThat(LINK.matcher(page()).results().map(found -> found.group(1)).toList())
         .isEqualTo(SECTION.matcher(page()).results().map(GuaranteesPageTest::anchor).toList());
+  }
+
+  @Test
+  void theTestsThatItNamesExist() throws IOException {
+    List<String> named = TEST.matcher(page()).results().map(found -> found.group(1) + ".java").toList();
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      assertThat(named).isNotEmpty().isSubsetOf(files.map(file -> file.getFileName().toString()).toList());
+    }
   }
 
   private static String anchor(MatchResult section) {
