@@ -158,7 +158,7 @@ class KeyChangeIT {
     }
     assertUndisturbed(after);
     assertWorks(NEW);
-    assertThat(signIn(OLD)).isEqualTo(401);
+    assertThat(signIn(OLD)).isEqualTo(403);
     assertThatThrownBy(() -> connect(OLD)).isInstanceOf(Denied.class);
   }
 }
