@@ -235,7 +235,8 @@ final class LoadedActor implements ObjectEnvironment {
 
   @Override
   public Future<Void> drop() {
-    table.relay().forget(cell, object.data().outbox());
+    // Until then, the next leader may send them again, so their targets have to remember them.
+    runtime.lastKept().onSuccess(durable -> table.relay().forget(cell, object.data().outbox()));
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();
   }

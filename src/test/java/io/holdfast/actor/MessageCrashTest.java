@@ -13,6 +13,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
@@ -274,6 +275,21 @@ class MessageCrashTest {
         List.of(new JournalRecord.Progress("ended", 1, null)), List.of())));
     assertThat(copy.capture().sessions()).isEmpty();
     copy.replay(runtime -> assertThat(runtime.capture().sessions()).isEmpty());
+  }
+
+  @Test
+  void theMessagesOfADroppedSenderMayComeAgainUntilItsEndIsDurable() {
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
+    start();
+    sender(0).go("0", 1);
+    life.keep(2); // the sender's creation and its turn
+
+    life.table.call(new PromisedCall(CallTarget.of("sender/0"), "drop", Arguments.positional(List.of()),
+        Caller.anonymous()));
+    assertThat(life.table.relay().hasMessagesFor("target/0")).isTrue();
+
+    settle();
+    assertThat(life.table.relay().hasMessagesFor("target/0")).isFalse();
   }
 
   @Test
