@@ -44,6 +44,7 @@ public final class SessionTable implements LoggedSessions {
   private static final long LOOK_AT_DISK_MS = 100;
 
   private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
+  private final Map<String, Future<Void>> expiring = new ConcurrentHashMap<>(); // whose end is not durable yet
   private final AtomicInteger count = new AtomicInteger();
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -284,9 +285,15 @@ public final class SessionTable implements LoggedSessions {
    * the client may have gone on at the next one long ago.
    */
   private void expired(Session session) {
+    Promise<Void> durable = Promise.promise();
+    expiring.put(session.id(), durable.future());
     registry.ended(session.id(), session.floor());
     remove(session);
     keepEnd(session.id()).onComplete(kept -> {
+      if (kept.succeeded()) {
+        expiring.remove(session.id());
+        durable.complete();
+      }
       if (kept.succeeded() || cluster == null) {
         session.tellEnd();
       } else if (session.passMembersTo(() -> adopt(session.id()))) {
@@ -351,6 +358,7 @@ public final class SessionTable implements LoggedSessions {
   /** Their leases start to run, until their nodes say that they are in use. */
   @Override
   public void serve(SessionRegistry ofLog) {
+    expiring.clear();
     registry = ofLog;
     for (Session session : sessions.values()) { // an earlier leader may have ended them while it could not say so
       boolean wasInLog = session.leaseMs() > 0 && session.kept().succeeded() && journal.durable();
@@ -500,6 +508,7 @@ public final class SessionTable implements LoggedSessions {
   /** For {@link #lastFloor}, which objects in the memory of this node ask for. */
   private void noteEnd(Session session) {
     if (hasPartitions()) {
+      expiring.remove(session.id());
       registry.ended(session.id(), session.floor());
     }
   }
@@ -508,7 +517,11 @@ public final class SessionTable implements LoggedSessions {
   @Override
   public Future<Long> lastFloor(String session, long floor) {
     long known = Math.max(floor, registry.floor(session));
-    return hasPartitions() && hasEnded(session) ? lastFloorOfEnded(session, known) : Future.succeededFuture(known);
+    if (!hasPartitions() || !hasEnded(session)) {
+      return Future.succeededFuture(known);
+    }
+    return expiring.getOrDefault(session, Future.succeededFuture()) // never completes if this term is over
+        .compose(durable -> lastFloorOfEnded(session, known));
   }
 
   Future<Long> lastFloorOfEnded(String session, long floor) {

@@ -6,18 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.kit.FakeClock;
 import io.holdfast.object.Clock;
 import io.holdfast.object.SessionLedger;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionTableTest {
   private final FakeClock clock = new FakeClock();
@@ -85,6 +91,34 @@ class SessionTableTest {
     assertThat(lock.ended).containsExactly(session.id());
     assertThat(sessions.find(session.id())).isNull();
     assertThat(sessions.enlist(session.id(), new Holding())).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void otherPartitionsHearOfALeaseThatRanOutOnlyWhenItsEndIsDurable(boolean stillLeads) {
+    Promise<Void> end = Promise.promise();
+    List<String> asked = new ArrayList<>();
+    Journal lagging = stub(Journal.class, (method, arguments) -> arguments[0] instanceof SessionEnded ? end.future()
+        : Future.succeededFuture());
+    SessionTable leader = new SessionTable(clock, () -> "session", () -> new byte[16], 3, 60_000, lagging);
+    Session session = leader.open(1_000, first);
+    leader.openToCluster(stub(SessionLeader.class, (method, arguments) -> true),
+        stub(OtherPartitions.class, (method, arguments) -> method.equals("exist") ? true
+            : Future.succeededFuture(asked.add((String) arguments[0])).map(7L)));
+    leader.detach(session, first);
+    pass(1_000);
+
+    Future<Long> last = leader.lastFloor("session", 0); // as an actor does that is loaded now
+    assertThat(asked).isEmpty();
+    end.handle(stillLeads ? Future.succeededFuture() : Future.failedFuture("another host leads"));
+
+    assertThat(asked).hasSize(stillLeads ? 1 : 0);
+    assertThat(last.result()).isEqualTo(stillLeads ? 7L : null);
+  }
+
+  private static <T> T stub(Class<T> type, BiFunction<String, Object[], Object> answers) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+        (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
   }
 
   @Test
