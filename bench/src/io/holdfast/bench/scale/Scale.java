@@ -3,7 +3,6 @@ package io.holdfast.bench.scale;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.cluster.HostProcess;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -161,13 +160,11 @@ public final class Scale {
       String prefix = attempt + "-";
       Burst.Result result = Burst.run(FILLING_IN_FLIGHT, Long.MAX_VALUE,
           call -> cluster.write(call, prefix + call, LARGE_STATE));
-      if (result.failure() instanceof Unknown late) { // many JVMs with full heaps can overload a small machine
-        System.out.println("the next figure is a lower bound, because " + late.getMessage());
-        return made + result.answered();
-      } else if (!(result.failure() instanceof Unavailable refusal && refusal.getMessage().contains("memory"))) {
-        throw new IllegalStateException("a call has failed after " + made + " actors", result.failure());
-      }
       made += result.answered();
+      if (!(result.failure() instanceof Unavailable refusal && refusal.getMessage().contains("memory"))) {
+        System.out.println("the next figure is a lower bound, because a call has failed: " + result.failure());
+        return made;
+      }
       if (result.answered() * 100 <= made) {
         return made;
       }
