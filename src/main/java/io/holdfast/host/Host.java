@@ -164,7 +164,7 @@ public final class Host implements Shareable {
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
     metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
     this.types = types;
-    ObjectsInUse inUse = new ObjectsInUse();
+    ObjectsInUse inUse = new ObjectsInUse(clock::nowMs);
     AuditLog audit = new AuditLog(clock, sessions::find, this::typeOf);
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
         new Time(clock::nowMs, clock::wallMs), sessions, options.getLimits(), heap::isFull, metrics::meter, inUse,

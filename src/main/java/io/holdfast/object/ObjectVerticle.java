@@ -99,7 +99,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     public static ObjectServices ofNoHost() {
       Journal nowhere = new MemoryJournal(() -> 0);
       return new ObjectServices(nowhere, nowhere, Time.MACHINE, SessionLedger.NONE, new ObjectLimits(), () -> false,
-          type -> CallMeter.NONE, new ObjectsInUse(), new UnfitStates(),
+          type -> CallMeter.NONE, new ObjectsInUse(Time.MACHINE::nowMs), new UnfitStates(),
           object -> Future.failedFuture(new Unavailable("no host runs")), object -> null, call -> { });
     }
   }

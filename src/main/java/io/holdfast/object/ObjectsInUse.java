@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class ObjectsInUse {
   private static final Logger log = LoggerFactory.getLogger(ObjectsInUse.class);
-  /** A look gives way to other tasks of the event loop after this time. */
-  private static final long LONGEST_LOOK_NANOS = 1_000_000;
+  /** A look gives way to other tasks of the event loop after this time, at the latest. */
+  private static final long LONGEST_LOOK_MS = 1;
   private static final int LOOKED_AT_ONCE = 16;
   /** Of one object. */
   private static final int MOST_HOLDINGS = 10_000;
@@ -49,6 +50,11 @@ public final class ObjectsInUse {
 
   private final Map<EventLoop, OfLoop> loops = new ConcurrentHashMap<>();
   private final Losses losses = new Losses();
+  private final LongSupplier nowMs;
+
+  public ObjectsInUse(LongSupplier nowMs) {
+    this.nowMs = nowMs;
+  }
 
   /** What objects have dropped or failed to do, whether they are still in use or not. */
   public Losses losses() {
@@ -88,9 +94,8 @@ public final class ObjectsInUse {
   }
 
   /** From the last object to the first: so one that another replaces, because it leaves, has been looked at. */
-  private static void look(EventLoop loop, OfLoop all, int from, List<UsedObject> found,
-      Promise<List<UsedObject>> done) {
-    long began = System.nanoTime();
+  private void look(EventLoop loop, OfLoop all, int from, List<UsedObject> found, Promise<List<UsedObject>> done) {
+    long beganMs = nowMs.getAsLong();
     int next = Math.min(from, all.objects.size() - 1);
     while (next >= 0) {
       ObjectRuntime object = all.objects.get(next--);
@@ -99,7 +104,7 @@ public final class ObjectsInUse {
       } else {
         look(object, found);
       }
-      if (next % LOOKED_AT_ONCE == 0 && System.nanoTime() - began > LONGEST_LOOK_NANOS) {
+      if (next % LOOKED_AT_ONCE == 0 && nowMs.getAsLong() - beganMs >= LONGEST_LOOK_MS) {
         int rest = next;
         loop.execute(() -> look(loop, all, rest, found, done));
         return;
