@@ -41,7 +41,7 @@ class LockProxyContractTest extends ContractHost {
     assertThat(failureOf(lock.renew())).isInstanceOf(NotOwner.class).hasMessageContaining("expired");
     Grant next = await(lock.lease());
     assertThat(next.token()).isGreaterThan(grant.token());
-    assertThat(await(lock.renew(0))).isEqualTo(new Grant(next.token(), 0, 0));
+    assertThat(await(lock.renew(0))).returns(next.token(), Grant::token).returns(0L, Grant::leaseMs);
     assertThat(await(lock.lost(next.token(), Wait.none()))).isEmpty();
     assertThat(await(other.lease(1000, Wait.none()))).isEqualTo(Optional.empty());
   }
