@@ -76,7 +76,7 @@ class Link {
     const late = setTimeout(() => link.close(`${at} did not answer within ${HANDSHAKE_MS} ms`), HANDSHAKE_MS);
     try {
       await link.#authenticate(options, before);
-      if (link.#reason) throw link.#reason;
+      if (link.#reason) throw new errors.Unavailable(link.#reason.message); // after the welcome, so no wrong key
       return link;
     } catch (refused) {
       link.close();

@@ -113,6 +113,16 @@ test('when a host of a cluster is lost, the session goes on at the next', async 
   assert.equal(two.proofs[0].resume.session, 's');
 });
 
+test('a connection that is displaced right after its handshake does not cost the session', async () => {
+  const there = await host((frame, connection) => there.proofs.length > 2 && connection.answer(frame, { result: 7 }));
+  const holdfast = await client(there, { lease: 60_000 });
+  there.welcomed = (connection) => there.proofs.length === 2 && connection.refuse({}, 'Denied');
+  const sent = counter(holdfast).get();
+  there.cut();
+  assert.equal(await sent, 7);
+  assert.equal(there.proofs[2].resume.session, 's');
+});
+
 test('whatever a host sends, every call ends', async () => {
   const holdfast = await client(await host((frame, connection) => {
     if (frame.type === 'ping') return;

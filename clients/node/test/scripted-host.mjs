@@ -17,6 +17,8 @@ export class ScriptedHost {
   goodbyes = [];
   /** What to do before a goodbye is answered. */
   dismissing = () => {};
+  /** What to do with a connection after its handshake; the client gets both at once. */
+  welcomed = () => {};
 
   /** @param {{lease?: number, frame?: number, calls?: number, resumes?: boolean}} answers parts of the handshake */
   static async start(script, answers = {}) {
@@ -64,10 +66,13 @@ export class ScriptedHost {
         this.proofs.push(frame.body);
         const proof = createHmac('sha256', KEY).update('holdfast server 1').update(challenge)
           .update(Buffer.from(frame.body.nonce, 'base64')).digest('base64');
+        socket.cork();
         connection.answer(frame, {
           proof, session: 's', secret: challenge.toString('base64'), lease: frame.body.lease,
           resumed: resumes && frame.body.resume !== undefined, cluster: false, frame: 1 << 20, calls: 4_096, ...limits,
         });
+        this.welcomed(connection);
+        socket.uncork();
       }
     };
   }

@@ -341,6 +341,8 @@ class Connection:
         self.heard = time.monotonic()
         self.stream, self.out = stream, []
         self.writable = True
+        if stream.transport.is_closing():  # right after the welcome, while it was nobody's
+            self.loop.call_soon(self.broken, stream)
         # that it answers counts, not that it has accepted the connection
         self._write(PING + self.session.unheard_again())
         for call in self.session.unanswered():

@@ -49,12 +49,16 @@ class BadHost:
                         return
                     if frame.get("address") == "holdfast.auth" and self.handshake:
                         connection.sendall(answer(frame, self.welcome(frame["body"])))
+                        self.greeted(connection, frame["body"])
                     else:
                         self.script(connection, frame)
         except (OSError, ValueError):
             pass
         finally:
             connection.close()
+
+    def greeted(self, connection, body):
+        """A step of the handshake has been answered."""
 
     def dismiss(self, connection, frame):
         """It leaves without a word."""

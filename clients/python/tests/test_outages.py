@@ -94,6 +94,22 @@ class OutagesTest(unittest.TestCase):
             self.assertTrue(host.wishes[0]["confirms"])
 
     @with_both
+    def test_a_connection_that_ends_right_after_its_handshake_is_made_again(self, is_aio):
+        class Host(ScriptedHost):
+            def greeted(self, connection, body):
+                if "resume" in body and len(self.wishes) < 6:
+                    connection.shutdown(2)
+
+        async def program(m, is_aio):
+            return await of(m.named("jobs").Queue().size(), is_aio)
+        with Host() as host:
+            client = Client(host, is_aio, lease=600).run(program)
+            host.next("size")
+            host.drop_connections()
+            host.next("size").answer(7)
+            self.assertEqual(7, client.result())
+
+    @with_both
     def test_an_older_host_hears_no_confirmations(self, is_aio):
         async def program(m, is_aio):
             return await of(m.named("jobs").Queue().get(), is_aio)
