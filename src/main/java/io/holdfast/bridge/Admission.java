@@ -123,8 +123,10 @@ final class Admission {
       return;
     }
     Handshake.Resume wanted = request.resume().get();
+    // A resume may wait long for a leader. One that its client has given up must not displace the next.
     Future<Session> resumed = setup.host().sessions().resume(wanted.session(), proved.name(),
-        secret -> Handshake.provesSecret(request, wanted, secret), client(request), connection);
+        secret -> !connection.isClosed() && Handshake.provesSecret(request, wanted, secret), client(request),
+        connection);
     if (resumed.isComplete()) {
       resumed(replyAddress, request, proved, resumed);
       return;
@@ -134,7 +136,10 @@ final class Admission {
       try {
         if (!connection.isClosed()) {
           resumed(replyAddress, request, proved, resumed);
-        } else if (done.succeeded()) {
+          return;
+        }
+        proved.leave();
+        if (done.succeeded()) {
           setup.host().sessions().detach(done.result(), connection);
         }
       } catch (HoldfastException refused) {
@@ -171,12 +176,12 @@ final class Admission {
         request.confirms());
     DictValue answer = handshake.accept(request, session, resumed, setup.host().repeatsCalls(), setup.options());
     if (session.quiet().isComplete() && session.kept().succeeded()) {
-      connection.reply(replyAddress, answer);
+      connection.welcome(replyAddress, answer);
       return;
     }
     session.quiet().eventually(session::kept).onComplete(done -> connection.loop().run(() -> {
       if (session.kept().succeeded()) {
-        connection.reply(replyAddress, answer);
+        connection.welcome(replyAddress, answer);
       } else {
         connection.answeredLate(replyAddress, new Unavailable("the session was not kept, so that it cannot be used: "
             + session.kept().cause().getMessage()));

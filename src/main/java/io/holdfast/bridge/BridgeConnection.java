@@ -55,7 +55,8 @@ final class BridgeConnection implements Session.Attachment {
   private long stoppingMs; // since when
   private boolean ending; // says no more than what is owed, then closes
   private boolean answersLater; // of a wrong key after a while, of the goodbye when it is kept
-  private boolean closed;
+  private boolean welcomed; // the answer to its proof has been written
+  private volatile boolean closed;
   private long lastHeardMs;
   private long lastProgressMs;
 
@@ -202,8 +203,17 @@ final class BridgeConnection implements Session.Attachment {
     }
   }
 
+  /** Callable on any thread. */
   boolean isClosed() {
     return closed;
+  }
+
+  /** Answers the client's proof, unless it was told meanwhile that the connection ends. */
+  void welcome(String replyAddress, DictValue answer) {
+    if (!isOver()) {
+      welcomed = true;
+      out.reply(replyAddress, answer);
+    }
   }
 
   void reply(String replyAddress, DictValue body) {
@@ -251,7 +261,8 @@ final class BridgeConnection implements Session.Attachment {
   public Future<Void> displaced() {
     Promise<Void> stopped = Promise.promise();
     loop.run(() -> {
-      endBecauseOf(new Denied("a newer connection has resumed this session; this one ends"));
+      endBecauseOf(welcomed ? new Denied("a newer connection has resumed this session; this one ends")
+          : Session.overtaken()); // in a handshake, Denied means a wrong key
       stopped.complete();
     });
     return stopped.future();

@@ -2,7 +2,10 @@ package io.holdfast.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.session.Session;
 import io.holdfast.wire.AuthProof;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
@@ -129,6 +132,32 @@ class AuthenticationTest extends BridgeHost {
     assertThat(older.read().getString("message")).startsWith("Denied: a newer connection has resumed this session");
     older.expectClosed();
     assertThat(newer.call("resumed", add)).as("the repeated call").isEqualTo(1);
+  }
+
+  /** Clients take {@code Denied} in the handshake for a wrong key, and would give their session up. */
+  @Test
+  void aConnectionThatLosesTheSessionBeforeItsWelcomeIsToldToTryAgain() {
+    Promise<Void> displaced = Promise.promise();
+    Promise<Void> quiet = Promise.promise();
+    Session session = host().sessions().open(60_000, () -> {
+      displaced.complete();
+      return quiet.future();
+    });
+    RawClient waiting = stranger();
+    byte[] challenge = waiting.challenge();
+    Base64.Encoder base64 = Base64.getEncoder();
+    waiting.send(RawClient.send("holdfast.auth", "prove", new JsonObject().put("op", "prove")
+        .put("nonce", base64.encodeToString(NONCE))
+        .put("proof", base64.encodeToString(AuthProof.client(RawClient.KEY, challenge, NONCE)))
+        .put("resume", new JsonObject().put("session", session.id())
+            .put("proof", base64.encodeToString(AuthProof.resume(session.secret(), challenge, NONCE))))));
+    eventually("the first resume", displaced.future()::isComplete);
+
+    host().sessions().resume(session.id(), session.secret(), Future::succeededFuture);
+    assertThat(waiting.read().getString("message")).startsWith("Unavailable: another connection has resumed");
+    waiting.expectClosed();
+    quiet.complete();
+    assertThat(resume(stranger(), session.id(), session.secret()).getBoolean("resumed")).isTrue();
   }
 
   @Test
