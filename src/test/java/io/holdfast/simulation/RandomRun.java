@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
+import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionLeader;
 import io.holdfast.model.Caller;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
@@ -257,6 +258,8 @@ public final class RandomRun {
         host.ready().succeeded()));
     world.until("every call is answered", HEALING_MS, () -> clients.stream().noneMatch(SimulatedClient::isWaiting));
     world.until("every message of an actor has arrived", HEALING_MS, () -> promises.underWay().isEmpty());
+    clients.stream().filter(SimulatedClient::hasLease).forEach(client ->
+        world.until("the leader knows that " + client + " is connected", HEALING_MS, () -> isKnownToBeThere(client)));
     for (SimulatedHost host : cluster.hosts()) {
       int before = promises.ledger().size();
       List<String> all = ((ListValue) world.await("the ledger at " + host, cluster.client(host, 60_000)
@@ -267,6 +270,15 @@ public final class RandomRun {
     if (partitions > 1) {
       auditPartitions();
     }
+  }
+
+  /** Otherwise its lease runs, and its session will end under it. */
+  private boolean isKnownToBeThere(SimulatedClient client) {
+    SimulatedLog elected = cluster.consensus.leader();
+    Session session = elected == null || !client.isConnected() ? null
+        : elected.host.host().sessions().find(client.session());
+    Session.Attachment attachment = session == null ? null : session.attachment();
+    return attachment != null && attachment.otherNode().orElse(elected.host.nodeId).equals(client.host().nodeId);
   }
 
   private void auditPartitions() {

@@ -95,6 +95,17 @@ final class SimulatedClient {
     }
   }
 
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  /** Ends without a goodbye. */
+  void vanish() {
+    connection.close();
+    connection = null;
+  }
+
   /** Cancels the call that it has made. */
   void cancel() {
     Connection now = connection;

@@ -2,6 +2,8 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.NodeLink;
@@ -17,6 +19,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.Set;
 /** Any node's side of sessions: it tells the leader about its clients, and hears about those of its objects. */
 final class FollowerSessions implements SessionLeader {
   private static final int MOST_AT_ONCE = 10_000;
+  private static final long RETRY_MS = 250;
   private static final Future<Value> DONE = Future.succeededFuture(Value.none());
 
   private final Leadership leadership;
@@ -33,6 +37,7 @@ final class FollowerSessions implements SessionLeader {
   private final SessionTable sessions;
   private final Scheduler clock;
   private final Map<String, Future<Void>> adopting = new HashMap<>(); // on the core's thread
+  private int introductions; // likewise; only the latest is repeated
 
   FollowerSessions(Leadership leadership, Forwarder forwarder, NodeLink link, SessionTable sessions, Scheduler clock) {
     this.leadership = leadership;
@@ -74,13 +79,24 @@ final class FollowerSessions implements SessionLeader {
    * @param asNew whether the leader has no log, and so cannot know them
    */
   void introduce(String leader, boolean asNew) {
-    List<Value> attached = sessions.attachedHere().stream() // it will hear of the others as new ones
-        .filter(session -> session.kept().isComplete()).map(SessionMessages.Described::write).toList();
-    for (int from = 0; from < attached.size(); from += MOST_AT_ONCE) {
-      link.ask(leader, SessionMessages.OPEN,
-          Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE))), Value.of(asNew));
-    }
+    int number = ++introductions;
+    List<Future<?>> answers = new ArrayList<>();
+    sessions.withAttachedHere(all -> {
+      List<Value> attached = all.stream() // it will hear of the others as new ones
+          .filter(session -> session.kept().isComplete()).map(SessionMessages.Described::write).toList();
+      for (int from = 0; from < attached.size(); from += MOST_AT_ONCE) {
+        answers.add(link.ask(leader, SessionMessages.OPEN,
+            Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE))), Value.of(asNew)));
+      }
+    });
     refresh(leader);
+    Future.all(answers).onFailure(e -> clock.after(RETRY_MS, () -> {
+      // If the leader missed it, it would end the sessions of clients that are still connected.
+      if ((e instanceof Unknown || e instanceof Unavailable) && number == introductions && !isHere()
+          && link.isMember(leader)) {
+        introduce(leader, asNew);
+      }
+    }));
   }
 
   @Override

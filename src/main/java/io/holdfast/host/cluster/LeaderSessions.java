@@ -86,7 +86,18 @@ final class LeaderSessions {
     @Override
     public Future<Void> displaced() {
       return node.equals(leadership.nodeId()) ? Future.succeededFuture() // it was elected while its client connected
-          : clock.atMost(LONGEST_GOODBYE_MS, link.ask(node, SessionMessages.DISPLACED, Value.of(session)));
+          : clock.atMost(LONGEST_GOODBYE_MS, tellDisplaced());
+    }
+
+    /** If the node missed it, its client would go on there while the lease of the session runs out. */
+    private Future<Value> tellDisplaced() {
+      Future<Value> told = link.ask(node, SessionMessages.DISPLACED, Value.of(session));
+      return told.onFailure(lost -> clock.after(RETRY_MS, () -> {
+        Session known = sessions.find(session);
+        if (leadership.keeping() != null && link.isMember(node) && known != null && !equals(known.attachment())) {
+          tellDisplaced();
+        }
+      }));
     }
 
     @Override
@@ -131,8 +142,11 @@ final class LeaderSessions {
       return Future.failedFuture(SessionMessages.ended());
     }
     int number = session.connections() + 1;
-    return sessions.attach(session.opened(), ClientInfo.of(said.get(1)), false, number,
-        new Elsewhere(from, session.id(), true)).map(Value.of(number));
+    Elsewhere there = new Elsewhere(from, session.id(), true);
+    // A later attempt elsewhere may displace this one meanwhile. Its node cannot act on that before it has the answer.
+    return sessions.attach(session.opened(), ClientInfo.of(said.get(1)), false, number, there)
+        .compose(quiet -> there.equals(session.attachment()) ? Future.succeededFuture(Value.of(number))
+            : Future.failedFuture(Session.overtaken()));
   }
 
   private Future<Value> detached(String from, Fields said) {

@@ -2,6 +2,7 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.link.Fields;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
@@ -158,7 +159,17 @@ final class Succession {
             logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
                 : "leader of partition " + leadership.partition(), e.getMessage());
           }
+          if (e instanceof Unknown) {
+            clock.after(INTRODUCTIONS_MS, () -> introduceAgain(node, term));
+          }
         })).mapEmpty();
+  }
+
+  /** The node may follow this one, and only its answer was lost. Nothing else would have it name its objects. */
+  private void introduceAgain(String node, long term) {
+    if (leadership.keeping() != null && term == latestTerm && peers.all().containsKey(node)) {
+      introduce(node, term);
+    }
   }
 
   /** Hands the objects over to that voter. Fails if this node keeps them. */

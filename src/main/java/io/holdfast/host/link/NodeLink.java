@@ -146,6 +146,11 @@ public final class NodeLink {
     };
   }
 
+  /** Whether the node belongs to the cluster, as far as this one knows. */
+  public boolean isMember(String node) {
+    return isMember.test(node);
+  }
+
   /** Whether the node has answered anything since this was last asked. */
   public boolean hasAnswered(String node) {
     RemoteNode remote = nodes.get(node);

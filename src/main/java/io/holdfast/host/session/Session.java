@@ -1,6 +1,7 @@
 package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
@@ -104,6 +105,14 @@ public final class Session {
     session.adopted = true;
     session.hasHadMembers = true; // else nobody would need to know it here
     return session;
+  }
+
+  /**
+   * Why a resume fails when another has come between. That may be an attempt that the client has given up long ago, so
+   * it is no refusal.
+   */
+  public static Unavailable overtaken() {
+    return new Unavailable("another connection has resumed this session meanwhile; connect again");
   }
 
   /** Whether all its calls so far have come over one connection, and so in their order. */

@@ -20,12 +20,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.MessageDigest;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,6 +47,8 @@ public final class SessionTable implements LoggedSessions {
 
   private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
   private final Map<String, Future<Void>> expiring = new ConcurrentHashMap<>(); // whose end is not durable yet
+  /** For each session, the latest resume at this node that waits for the leader. Guarded by itself. */
+  private final Map<String, Future<Session>> resuming = new HashMap<>();
   private final AtomicInteger count = new AtomicInteger();
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -180,8 +184,8 @@ public final class SessionTable implements LoggedSessions {
   public Future<Session> resume(String id, String user, Predicate<byte[]> proves, ClientInfo client,
       Session.Attachment attachment) {
     if (cluster != null && !cluster.servesHere()) {
-      return cluster.find(id).compose(opened -> mayResume(opened, user, proves) ? cluster.attach(id, client)
-          .map(number -> attachHere(opened, client, attachment, number)) : Future.failedFuture(cannotResume()));
+      return cluster.find(id).compose(opened -> mayResume(opened, user, proves)
+          ? resumeAtLeader(opened, client, attachment) : Future.failedFuture(cannotResume()));
     }
     Session session = sessions.get(id);
     if (session == null || session.isAdopted() || !mayResume(session.opened(), user, proves)) {
@@ -190,6 +194,20 @@ public final class SessionTable implements LoggedSessions {
     session.client(client);
     attach(session, attachment, session.connections() + 1);
     return session.hasEnded() ? Future.failedFuture(cannotResume()) : Future.succeededFuture(session);
+  }
+
+  private Future<Session> resumeAtLeader(SessionOpened opened, ClientInfo client, Session.Attachment attachment) {
+    Promise<Session> resumed = Promise.promise();
+    synchronized (resuming) {
+      resuming.put(opened.session(), resumed.future());
+    }
+    cluster.attach(opened.session(), client).map(number -> attachHere(opened, client, attachment, number))
+        .andThen(done -> {
+          synchronized (resuming) {
+            resuming.remove(opened.session(), resumed.future());
+          }
+        }).onComplete(resumed);
+    return resumed.future();
   }
 
   private static boolean mayResume(SessionOpened opened, String user, Predicate<byte[]> proves) {
@@ -234,9 +252,16 @@ public final class SessionTable implements LoggedSessions {
   public void detach(Session session, Session.Attachment attachment) {
     if (isKeptHere() || session.leaseMs() == 0) {
       detached(session, attachment, session.leaseMs());
-    } else if (session.release(attachment)) {
-      cluster.detached(session, attachment.isConnection());
-      leave(session);
+      return;
+    }
+    synchronized (resuming) {
+      Future<Session> newer = resuming.get(session.id());
+      if (newer != null) { // the leader knows only the node, and would take this for the end of the newer connection
+        newer.onComplete(done -> detach(session, attachment));
+      } else if (session.release(attachment)) {
+        cluster.detached(session, attachment.isConnection());
+        leave(session);
+      }
     }
   }
 
@@ -477,6 +502,13 @@ public final class SessionTable implements LoggedSessions {
   /** The sessions that clients of this node use. */
   public List<Session> attachedHere() {
     return sessions.values().stream().filter(Session::isAttachedHere).toList();
+  }
+
+  /** Gives them to the task. What it tells the leader arrives before the news that one of these clients has left. */
+  public void withAttachedHere(Consumer<List<Session>> task) {
+    synchronized (resuming) {
+      task.accept(attachedHere());
+    }
   }
 
   /** The sessions that only objects of this node know. */

@@ -1,0 +1,107 @@
+package io.holdfast.simulation;
+
+import static io.holdfast.simulation.SimulatedCluster.script;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.host.session.Session;
+import io.holdfast.host.session.SessionTable;
+import io.holdfast.simulation.SimulatedNetwork.Wire;
+import io.vertx.core.Future;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A client that gets no answer gives its attempt up and makes another. The hosts may still run the earlier attempts, in
+ * any order. Whatever that is, the session lives while the client is connected, and ends when it has gone.
+ */
+class ResumeScriptsTest {
+  private static final long LEASE_MS = 15_000;
+  private static final int ATTEMPTS = 4;
+  private static final int ROUNDS = 6;
+
+  /** @param pauseUs the longest between two attempts */
+  private static void attemptAgainAndAgain(SimulatedCluster cluster, SimulatedClient client, int pauseUs) {
+    World world = cluster.world;
+    List<SimulatedHost> hosts = List.of(world.any(cluster.hosts()), world.any(cluster.hosts()));
+    for (int i = 0; i < ATTEMPTS; i++) {
+      client.connect(world.any(hosts));
+      long nextUs = world.nowUs() + world.random.nextInt(pauseUs);
+      world.afterUs(nextUs - world.nowUs(), () -> { });
+      world.until("the next attempt", LEASE_MS, () -> world.nowUs() >= nextUs);
+    }
+  }
+
+  private static void requireLivesAsLongAsItsClient(SimulatedCluster cluster, SimulatedClient client, String session) {
+    cluster.world.run(2 * LEASE_MS);
+    cluster.world.require(!cluster.promises.hasEnded(session), () -> "the session of a connected client has ended");
+    assertThat(client.session()).isEqualTo(session);
+    client.vanish();
+    cluster.world.until("the end of the session", 2 * LEASE_MS, () -> cluster.promises.hasEnded(session));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 1_000, 3_000, 10_000})
+  void attemptsOverlap(int pauseUs) {
+    script(cluster -> {
+      SimulatedClient client = cluster.client(cluster.anyReadyHost(), LEASE_MS);
+      String session = client.session();
+      for (int round = 0; round < ROUNDS; round++) {
+        cluster.world.run(LEASE_MS + 5_000); // so that a round cannot mend what the one before has done
+        attemptAgainAndAgain(cluster, client, pauseUs);
+      }
+      requireLivesAsLongAsItsClient(cluster, client, session);
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 1_000_000})
+  void attemptsWaitForALeaderAndThenRunAtOnce(int pauseUs) {
+    script(cluster -> {
+      SimulatedClient client = cluster.client(cluster.anyReadyHost(), LEASE_MS);
+      String session = client.session();
+      for (int round = 0; round < ROUNDS; round++) {
+        cluster.world.run(LEASE_MS + 5_000);
+        cluster.stop(0);
+        cluster.world.run(1_000);
+        attemptAgainAndAgain(cluster, client, pauseUs);
+        cluster.consensus.holdElections(false);
+      }
+      requireLivesAsLongAsItsClient(cluster, client, session);
+    });
+  }
+
+  @Test
+  void aNewLeaderMissesThatTheClientIsConnected() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedClient client = cluster.client(at, LEASE_MS);
+      SimulatedHost next = cluster.follower();
+      cluster.network.set(at.machine, next.machine, Wire.DROPS);
+      cluster.consensus.elect(next.log, true);
+      cluster.world.run(1_000);
+      cluster.network.heal();
+      requireLivesAsLongAsItsClient(cluster, client, client.session());
+    });
+  }
+
+  @Test
+  void theHostOfTheClientMissesThatAnAttemptElsewhereHasRun() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedClient client = cluster.client(at, LEASE_MS);
+      String session = client.session();
+      SimulatedHost leader = cluster.leader();
+      SessionTable sessions = leader.host().sessions();
+      Session known = sessions.find(session);
+      Session.Attachment givenUp = Future::succeededFuture;
+      cluster.network.set(leader.machine, at.machine, Wire.DROPS);
+      cluster.world.await("the late attempt", leader.ask(host -> sessions.resume(session, known.secret(), givenUp)));
+      leader.entrance.execute(() -> sessions.detach(known, givenUp));
+      cluster.world.run(200);
+      cluster.network.heal();
+      requireLivesAsLongAsItsClient(cluster, client, session);
+    });
+  }
+}
