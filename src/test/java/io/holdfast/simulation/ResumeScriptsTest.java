@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
+import io.holdfast.kit.Seeds;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +84,21 @@ class ResumeScriptsTest {
       cluster.consensus.elect(next.log, true);
       cluster.world.run(1_000);
       cluster.network.heal();
+      requireLivesAsLongAsItsClient(cluster, client, client.session());
+    });
+  }
+
+  /** So many sessions fill a message of their own, and the answer that follows them arrives. */
+  @Test
+  void aNewLeaderMissesOnlyTheSessionsOfAHostWithManyClients() {
+    SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedClient client = cluster.client(at, LEASE_MS);
+      cluster.world.await("more sessions", at.ask(host -> Future.all(Stream.generate(() ->
+          host.sessions().open(LEASE_MS, Future::succeededFuture).kept()).limit(4_000).toList())));
+      cluster.network.loseOneLongerThan(200_000);
+      cluster.consensus.elect(cluster.follower().log, true);
+      cluster.world.until("the loss", 1_000, cluster.network::hasLostIt);
       requireLivesAsLongAsItsClient(cluster, client, client.session());
     });
   }

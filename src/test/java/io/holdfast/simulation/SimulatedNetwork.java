@@ -31,6 +31,7 @@ final class SimulatedNetwork {
   private final List<Runnable> held = new ArrayList<>();
   private final Map<String, Plug> plugs = new LinkedHashMap<>(); // the oldest first
   private boolean findsNobody;
+  private int losesLongerThan = Integer.MAX_VALUE;
 
   SimulatedNetwork(World world, int machines) {
     this.world = world;
@@ -59,6 +60,15 @@ final class SimulatedNetwork {
         set(other, machine, wire);
       }
     }
+  }
+
+  /** The next message of more than so many bytes is lost, and no other. */
+  void loseOneLongerThan(int bytes) {
+    losesLongerThan = bytes;
+  }
+
+  boolean hasLostIt() {
+    return losesLongerThan == Integer.MAX_VALUE;
   }
 
   /** As if Hazelcast's port were blocked. */
@@ -126,7 +136,9 @@ final class SimulatedNetwork {
     public Future<Void> send(String node, Buffer message) {
       Plug to = plugs.get(node);
       Wire wire = wires[host.machine][to.host.machine];
-      if (wire == Wire.CARRIES && to.host.isDead() && world.random.nextBoolean()) { // else the reset is still to come
+      if (message.length() > losesLongerThan) {
+        losesLongerThan = Integer.MAX_VALUE;
+      } else if (wire == Wire.CARRIES && to.host.isDead() && world.random.nextBoolean()) { // else a late reset
         return Future.future(sent -> host.core.execute(() -> sent.fail(new Refused("connection refused"))));
       } else if (wire == Wire.CARRIES) {
         carry(to, message);
