@@ -8,6 +8,7 @@ import io.holdfast.host.session.SessionTable;
 import io.holdfast.kit.Seeds;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,64 @@ class ResumeScriptsTest {
         cluster.consensus.holdElections(false);
       }
       requireLivesAsLongAsItsClient(cluster, client, session);
+    });
+  }
+
+  @Test
+  void theNewsOfAnOldConnectionsEndIsLostAndSentAgain() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedClient client = cluster.client(at, LEASE_MS);
+      SessionTable sessions = at.host().sessions();
+      Session known = sessions.find(client.session());
+      cluster.network.set(at.machine, cluster.leader().machine, Wire.DROPS);
+      at.entrance.execute(() -> sessions.detach(known, known.attachment()));
+      cluster.world.run(100);
+      cluster.network.heal();
+      client.connect(at);
+      requireLivesAsLongAsItsClient(cluster, client, known.id());
+    });
+  }
+
+  @Test
+  void aSessionEndsWhoseClientLeavesBeforeTheLeaderHasHeardOfIt() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SessionTable sessions = at.host().sessions();
+      Session.Attachment connection = Future::succeededFuture;
+      cluster.network.set(at.machine, cluster.leader().machine, Wire.DROPS);
+      Session session = cluster.world.await("a session", at.ask(host ->
+          Future.succeededFuture(sessions.open(LEASE_MS, connection))));
+      cluster.world.run(100);
+      cluster.network.heal();
+      at.entrance.execute(() -> sessions.detach(session, connection));
+      cluster.world.until("its end", 2 * LEASE_MS, () -> cluster.promises.hasEnded(session.id()));
+    });
+  }
+
+  /** Resumes follow each other closely, so that one is under way when the host names its sessions again. */
+  @Test
+  void aRepeatedIntroductionDisplacesNoConnectionOfItsOwnHost() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      Session known = cluster.world.await("a session", at.ask(host -> {
+        Session session = host.sessions().open(LEASE_MS, Future::succeededFuture);
+        return session.kept().map(session);
+      }));
+      SimulatedHost next = cluster.follower();
+      cluster.network.set(at.machine, next.machine, Wire.DROPS);
+      cluster.consensus.elect(next.log, true);
+      cluster.world.run(1_000);
+      cluster.network.heal();
+      for (long endMs = cluster.world.nowMs() + 4_000; cluster.world.nowMs() < endMs;) {
+        Promise<Void> displaced = Promise.promise();
+        cluster.world.await("a resume", at.ask(host -> host.sessions().resume(known.id(), known.secret(), () -> {
+          displaced.tryComplete();
+          return Future.succeededFuture();
+        })));
+        cluster.world.run(2);
+        assertThat(displaced.future().isComplete()).as("the latest connection is displaced").isFalse();
+      }
     });
   }
 

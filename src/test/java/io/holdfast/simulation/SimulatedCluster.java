@@ -81,6 +81,7 @@ final class SimulatedCluster {
       SimulationThread.run(cluster::logged, () -> {
         cluster.begin();
         script.accept(cluster);
+        cluster.world.until("the end", 0, () -> true); // throws what the last step has found
       });
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + String.join("\n",

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Any node's side of sessions: it tells the leader about its clients, and hears about those of its objects. */
 final class FollowerSessions implements SessionLeader {
@@ -37,6 +38,7 @@ final class FollowerSessions implements SessionLeader {
   private final SessionTable sessions;
   private final Scheduler clock;
   private final Map<String, Future<Void>> adopting = new HashMap<>(); // on the core's thread
+  private final Map<String, Future<?>> latestSteps = new HashMap<>(); // likewise; by session, until they complete
   private int introductions; // likewise; only the latest is repeated
 
   FollowerSessions(Leadership leadership, Forwarder forwarder, NodeLink link, SessionTable sessions, Scheduler clock) {
@@ -81,14 +83,12 @@ final class FollowerSessions implements SessionLeader {
   void introduce(String leader, boolean asNew) {
     int number = ++introductions;
     List<Future<?>> answers = new ArrayList<>();
-    sessions.withAttachedHere(all -> {
-      List<Value> attached = all.stream() // it will hear of the others as new ones
-          .filter(session -> session.kept().isComplete()).map(SessionMessages.Described::write).toList();
-      for (int from = 0; from < attached.size(); from += MOST_AT_ONCE) {
-        answers.add(link.ask(leader, SessionMessages.OPEN,
-            Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE))), Value.of(asNew)));
-      }
-    });
+    List<Value> attached = sessions.attachedHere().stream() // it will hear of the others as new ones
+        .filter(session -> session.kept().isComplete()).map(SessionMessages.Described::write).toList();
+    for (int from = 0; from < attached.size(); from += MOST_AT_ONCE) {
+      answers.add(link.ask(leader, SessionMessages.OPEN,
+          Value.list(attached.subList(from, Math.min(attached.size(), from + MOST_AT_ONCE))), Value.of(asNew)));
+    }
     refresh(leader);
     Future.all(answers).onFailure(e -> clock.after(RETRY_MS, () -> {
       // If the leader missed it, it would end the sessions of clients that are still connected.
@@ -113,14 +113,25 @@ final class FollowerSessions implements SessionLeader {
   }
 
   @Override
+  public <T> Future<T> inOrder(String id, Supplier<Future<T>> step) {
+    return clock.ask(() -> {
+      Future<?> before = latestSteps.get(id);
+      Future<T> done = before == null ? step.get() : before.transform(over -> clock.ask(step));
+      latestSteps.put(id, done);
+      return done.onComplete(over -> clock.run(() -> latestSteps.remove(id, done)));
+    });
+  }
+
+  @Override
   public Future<Integer> attach(String id, ClientInfo client) {
     return forwarder.ask(SessionMessages.ATTACH, Value.of(id), client.toValue())
         .map(number -> (int) ((IntValue) number).value());
   }
 
   @Override
-  public void detached(Session session, boolean wasConnection) {
-    forwarder.ask(SessionMessages.DETACHED, Value.of(session.id()), Value.of(session.floor()), Value.of(wasConnection));
+  public Future<Void> detached(Session session, boolean wasConnection) {
+    return forwarder.ask(SessionMessages.DETACHED, Value.of(session.id()), Value.of(session.floor()),
+        Value.of(wasConnection)).mapEmpty();
   }
 
   @Override
@@ -129,6 +140,9 @@ final class FollowerSessions implements SessionLeader {
   }
 
   private Future<Value> displaced(String id) {
+    if (latestSteps.containsKey(id)) { // this news may have overtaken the answer to a resume
+      inOrder(id, () -> endConnection(sessions.find(id)));
+    }
     Session session = sessions.find(id);
     Session.Attachment before = session == null ? null : session.attach(null);
     if (before == null) {
@@ -136,6 +150,15 @@ final class FollowerSessions implements SessionLeader {
     }
     sessions.leave(session);
     return before.displaced().map(Value.none());
+  }
+
+  /** It detaches as any that ends, so the leader hears of that, whichever connection it takes for the current one. */
+  private static Future<Void> endConnection(Session session) {
+    Session.Attachment attachment = session == null ? null : session.attachment();
+    if (attachment != null && attachment.otherNode().isEmpty()) {
+      attachment.displaced();
+    }
+    return Future.succeededFuture();
   }
 
   // ---------------------------------------------------------------- objects of this node

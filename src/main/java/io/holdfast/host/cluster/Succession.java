@@ -14,9 +14,11 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -50,6 +52,7 @@ final class Succession {
   private final Forwarder forwarder;
   private final ClusterNames names;
   private final Scheduler clock;
+  private final Set<String> untold = new HashSet<>(); // nodes that will be told again that this one leads
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
   private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
@@ -152,23 +155,29 @@ final class Succession {
   }
 
   private Future<Void> introduce(String node, long term) {
+    return tell(node, term).onFailure(e -> clock.run(() -> {
+      if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
+        logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
+            : "leader of partition " + leadership.partition(), e.getMessage());
+      }
+    }));
+  }
+
+  /** Repeated if a message is lost: the node may follow this one already, and then nothing else has it answer. */
+  private Future<Void> tell(String node, long term) {
     ReplicatedLog log = copy.log();
     return link.ask(node, leadership.topic(LEADS), Value.of(term), Value.of(log == null ? NO_LOG : log.cluster()))
         .onSuccess(inMemory -> names.areAt(node, Fields.of(inMemory).texts())).onFailure(e -> clock.run(() -> {
-          if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
-            logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
-                : "leader of partition " + leadership.partition(), e.getMessage());
-          }
-          if (e instanceof Unknown) {
-            clock.after(INTRODUCTIONS_MS, () -> introduceAgain(node, term));
+          if ((e instanceof Unknown || e instanceof Unavailable) && untold.add(node)) {
+            clock.after(INTRODUCTIONS_MS, () -> tellAgain(node));
           }
         })).mapEmpty();
   }
 
-  /** The node may follow this one, and only its answer was lost. Nothing else would have it name its objects. */
-  private void introduceAgain(String node, long term) {
-    if (leadership.keeping() != null && term == latestTerm && peers.all().containsKey(node)) {
-      introduce(node, term);
+  private void tellAgain(String node) {
+    untold.remove(node);
+    if (leadership.keeping() != null && peers.all().containsKey(node)) {
+      tell(node, latestTerm);
     }
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.model.Call;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** How a {@link SessionTable} reaches the leader of its cluster, which keeps all sessions. Thread-safe. */
@@ -25,11 +26,17 @@ public interface SessionLeader {
   /** What the leader knows of the session; null if there is none. */
   Future<SessionOpened> find(String id);
 
+  /**
+   * Runs the step on the core's thread, when the earlier steps for that session have completed. The leader knows only
+   * the node of a connection, and would take a late or repeated message about an old one for news of the current one.
+   */
+  <T> Future<T> inOrder(String id, Supplier<Future<T>> step);
+
   /** A client of this node resumes the session. Gives the number of its connection, when no other one uses it. */
   Future<Integer> attach(String id, ClientInfo client);
 
   /** The connection of the session has ended. @param wasConnection see {@link Session.Attachment#isConnection} */
-  void detached(Session session, boolean wasConnection);
+  Future<Void> detached(Session session, boolean wasConnection);
 
   /** The session has ended at this node. Completes when that is durable. */
   Future<Void> end(Session session);

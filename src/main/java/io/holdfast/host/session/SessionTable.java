@@ -20,14 +20,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.MessageDigest;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,8 +45,6 @@ public final class SessionTable implements LoggedSessions {
 
   private final ConcurrentHashMap<String, Session> sessions = new ConcurrentHashMap<>();
   private final Map<String, Future<Void>> expiring = new ConcurrentHashMap<>(); // whose end is not durable yet
-  /** For each session, the latest resume at this node that waits for the leader. Guarded by itself. */
-  private final Map<String, Future<Session>> resuming = new HashMap<>();
   private final AtomicInteger count = new AtomicInteger();
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LinkedHashMap<>() {
@@ -197,17 +193,8 @@ public final class SessionTable implements LoggedSessions {
   }
 
   private Future<Session> resumeAtLeader(SessionOpened opened, ClientInfo client, Session.Attachment attachment) {
-    Promise<Session> resumed = Promise.promise();
-    synchronized (resuming) {
-      resuming.put(opened.session(), resumed.future());
-    }
-    cluster.attach(opened.session(), client).map(number -> attachHere(opened, client, attachment, number))
-        .andThen(done -> {
-          synchronized (resuming) {
-            resuming.remove(opened.session(), resumed.future());
-          }
-        }).onComplete(resumed);
-    return resumed.future();
+    return cluster.inOrder(opened.session(), () -> cluster.attach(opened.session(), client)
+        .map(number -> attachHere(opened, client, attachment, number)));
   }
 
   private static boolean mayResume(SessionOpened opened, String user, Predicate<byte[]> proves) {
@@ -252,17 +239,20 @@ public final class SessionTable implements LoggedSessions {
   public void detach(Session session, Session.Attachment attachment) {
     if (isKeptHere() || session.leaseMs() == 0) {
       detached(session, attachment, session.leaseMs());
-      return;
+    } else { // the leader must not hear of its opening afterwards
+      session.kept().onComplete(kept -> cluster.inOrder(session.id(), () -> detachAtLeader(session, attachment)));
     }
-    synchronized (resuming) {
-      Future<Session> newer = resuming.get(session.id());
-      if (newer != null) { // the leader knows only the node, and would take this for the end of the newer connection
-        newer.onComplete(done -> detach(session, attachment));
-      } else if (session.release(attachment)) {
-        cluster.detached(session, attachment.isConnection());
-        leave(session);
-      }
+  }
+
+  private Future<Void> detachAtLeader(Session session, Session.Attachment attachment) {
+    if (isKeptHere()) { // this node was elected meanwhile
+      detached(session, attachment, session.leaseMs());
+    } else if (session.release(attachment)) {
+      Future<Void> told = cluster.detached(session, attachment.isConnection());
+      leave(session);
+      return told;
     }
+    return Future.succeededFuture();
   }
 
   private void detached(Session session, Session.Attachment attachment, long patienceMs) {
@@ -482,7 +472,7 @@ public final class SessionTable implements LoggedSessions {
       session.quietWhen(keep(opened));
     }
     if (number < session.connections() && session.attachment() != null) {
-      return elsewhere.displaced();
+      return elsewhere.equals(session.attachment()) ? session.quiet() : elsewhere.displaced();
     }
     session.client(client);
     attach(session, elsewhere, number);
@@ -502,13 +492,6 @@ public final class SessionTable implements LoggedSessions {
   /** The sessions that clients of this node use. */
   public List<Session> attachedHere() {
     return sessions.values().stream().filter(Session::isAttachedHere).toList();
-  }
-
-  /** Gives them to the task. What it tells the leader arrives before the news that one of these clients has left. */
-  public void withAttachedHere(Consumer<List<Session>> task) {
-    synchronized (resuming) {
-      task.accept(attachedHere());
-    }
   }
 
   /** The sessions that only objects of this node know. */
