@@ -160,7 +160,9 @@ public final class RandomRun {
       case 7 -> client.call("", "create", Value.of("counter"), Value.of("{" + calls % 5 + "}counter"))
           .onFailure(e -> requireExpected(id, e));
       case 8, 9 -> client.call(queue, "get_nowait").onSuccess(item -> {
-        promises.got(item);
+        if (!promises.hasEnded(client.session())) { // else a paused host has kept the answer, and the item went back
+          promises.got(item);
+        }
         unconfirmed.put(client.session(), item);
       });
       default -> read(client);
