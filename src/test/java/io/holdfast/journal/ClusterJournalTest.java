@@ -456,6 +456,25 @@ class ClusterJournalTest {
     await(owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList()), "the first attempt");
   }
 
+  @Test
+  void aHostThatNeverGotItsVoteLeavesAfterARestartAndCanGetOneLater() throws Exception {
+    start(1);
+    Voter stray = new Voter(Files.createDirectory(directory.resolve("new")));
+    await(stray.journal.begin("the cluster", List.of()), "an empty log");
+    voters.remove(stray);
+    await(stray.journal.close(), "its end");
+
+    Voter again = new Voter(stray.disk);
+    assertThat(again.journal.isVoter()).isTrue();
+    assertThat(again.journal.hasVoted()).isFalse();
+    await(again.journal.leave(), "its dismissal");
+    assertThat(again.journal.isVoter()).isFalse();
+
+    await(again.journal.begin("the cluster", List.of()), "its log");
+    giveVotes();
+    await("its copy", again::hasDiary);
+  }
+
   /** Ratis hears nothing of a voter while its snapshot is on the way. */
   @Test
   void aNewVoterGetsItsVoteThoughItIsSilentForLongerThanThreeElections() throws Exception {

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** States in which a part of a divided cluster could wait for ever, or forget something. */
 class PartitionCornersTest {
@@ -65,6 +66,24 @@ class PartitionCornersTest {
       }
       cluster.world.until("the next message arrives", 10_000, () -> target.ids.size() > 1);
       assertThat(target.ids).containsExactly("first", "second");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHostStartsAgainThatBeganTheFirstLogAndNeverGotItsVote(boolean isRemoved) {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost joined = cluster.join();
+      cluster.world.await("its start", joined.ready());
+      cluster.world.await("its log", joined.log.begin(cluster.leader().log.cluster(), List.of()));
+      joined.kill();
+      cluster.world.await("its next start", cluster.start(joined.machine).ready());
+      if (isRemoved) {
+        assertThat(cluster.world.failureOf(cluster.command(cluster.leader(), "cluster_remove",
+            Value.of(joined.log.id())))).isNull();
+      } else {
+        cluster.awaitBalance(List.of(0, 1, 2, joined.machine), FOR_EVER_MS);
+      }
     });
   }
 

@@ -89,11 +89,11 @@ final class FirstVoters {
       return Optional.empty();
     } else if (ids.contains(said.voter())) {
       return said.hasLog() ? Optional.empty() : Optional.of(() -> takeVoteWithoutLog(said.voter()));
-    } else if (said.hasVoted()) { // somebody has removed it
-      return said.hasLog() ? Optional.of(() -> voters.dismiss(node)) : Optional.empty();
+    } else if (!said.hasVoted() && ids.size() < Math.max(ENOUGH, said.expected()) && !layouts.current().isDivided()) {
+      return Optional.of(() -> voters.giveVote(node));
     }
-    return ids.size() < Math.max(ENOUGH, said.expected()) && !layouts.current().isDivided()
-        ? Optional.of(() -> voters.giveVote(node)) : Optional.empty();
+    // It was removed, or the change that should give it a vote has failed. It would wait for entries for ever.
+    return said.hasLog() ? Optional.of(() -> voters.dismiss(node)) : Optional.empty();
   }
 
   /** With an empty log and its old vote, the host could help to elect a leader that lacks something. */
