@@ -1,10 +1,12 @@
 package io.holdfast.host.hazelcast;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.LifecycleEvent;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.link.BusTransport;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -14,6 +16,7 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
@@ -37,6 +40,7 @@ public final class NodeDiscovery extends HazelcastClusterManager {
   private static final String BUS_PORT = "holdfast.bus.port";
   private static final long LONGEST_READ_MS = 2_000;
   private static final long LONGEST_WRITE_MS = 5_000;
+  private static final long LONGEST_LEAVE_MS = 5_000;
   private static final Logger log = LoggerFactory.getLogger(NodeDiscovery.class);
 
   private final int mostNodes;
@@ -44,6 +48,7 @@ public final class NodeDiscovery extends HazelcastClusterManager {
   private final Map<String, NodeInfo> met = new LinkedHashMap<>(); // by their ids; guarded by itself
   private Vertx vertx;
   private RegistrationListener bus;
+  private volatile boolean isLeaving;
 
   /** @param joined runs on a worker thread just before the event bus starts; the start fails with what it throws */
   public NodeDiscovery(Config config, int mostNodes, Runnable joined) {
@@ -72,6 +77,30 @@ public final class NodeDiscovery extends HazelcastClusterManager {
       joined.run();
       return null;
     })).onComplete(promise);
+  }
+
+  /**
+   * If other members leave at the same moment, Hazelcast may never answer the removal of a listener, and Vert.x would
+   * never close. So the member is shut down without that after a while. Vert.x has no timers any more by then.
+   */
+  @Override
+  public void leave(Completable<Void> promise) {
+    isLeaving = true;
+    Promise<Void> left = Promise.promise();
+    Future.<Void>future(super::leave).onSuccess(left::tryComplete).onFailure(left::tryFail);
+    CompletableFuture<Void> late = new CompletableFuture<Void>()
+        .completeOnTimeout(null, LONGEST_LEAVE_MS, TimeUnit.MILLISECONDS);
+    late.thenRunAsync(() -> getHazelcastInstance().shutdown(), task -> new Thread(task, "holdfast-leave").start())
+        .whenComplete((down, failure) -> left.tryComplete());
+    left.future().andThen(done -> late.cancel(false)).onComplete(promise);
+  }
+
+  /** The shutdown must not wait for the lock of a {@link #leave} that hangs. */
+  @Override
+  public void stateChanged(LifecycleEvent event) {
+    if (!isLeaving) {
+      super.stateChanged(event);
+    }
   }
 
   @Override

@@ -4,10 +4,10 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cluster.ClusterOfHosts;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.spi.impl.operationservice.PartitionTaskFactory;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.LocalCluster;
@@ -127,6 +127,16 @@ class NodeDiscoveryTest {
 
     await(other.close().otherwiseEmpty(), "the end of a node");
     untilWritesFailWith(link(other), ConnectException.class); // so it has tried a new connection
+  }
+
+  @Test
+  void aNodeClosesThoughItsLeavingHangs() {
+    Vertx vertx = node(0);
+    HazelcastInstance member = discovery(vertx).getHazelcastInstance();
+    synchronized (discovery(vertx)) { // it leaves with this lock, and keeps it if Hazelcast never answers
+      await(vertx.close(), "its end");
+    }
+    assertThat(member.getLifecycleService().isRunning()).isFalse();
   }
 
   @Test
