@@ -90,8 +90,8 @@ public final class NodeDiscovery extends HazelcastClusterManager {
     Future.<Void>future(super::leave).onSuccess(left::tryComplete).onFailure(left::tryFail);
     CompletableFuture<Void> late = new CompletableFuture<Void>()
         .completeOnTimeout(null, LONGEST_LEAVE_MS, TimeUnit.MILLISECONDS);
-    late.thenRunAsync(() -> getHazelcastInstance().shutdown(), task -> new Thread(task, "holdfast-leave").start())
-        .whenComplete((down, failure) -> left.tryComplete());
+    Future.fromCompletionStage(late.thenRunAsync(() -> getHazelcastInstance().shutdown(),
+        task -> new Thread(task, "holdfast-leave").start())).onSuccess(left::tryComplete).onFailure(left::tryFail);
     left.future().andThen(done -> late.cancel(false)).onComplete(promise);
   }
 
