@@ -3,6 +3,7 @@ package io.holdfast.simulation;
 import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
 import io.holdfast.kit.Seeds;
@@ -76,6 +77,21 @@ class ResumeScriptsTest {
   }
 
   @Test
+  void tooManyAttemptsAtOnceAreRefusedAndTheSessionGoesOn() {
+    SimulatedCluster.run(Seeds.of(1), 1, cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedClient client = cluster.client(at, LEASE_MS);
+      Session known = at.host().sessions().find(client.session());
+      List<Future<Session>> attempts = cluster.world.await("the attempts", at.ask(host -> Future.succeededFuture(
+          Stream.generate(() -> host.sessions().resume(known.id(), known.secret(), Future::succeededFuture))
+              .limit(3_000).toList())));
+      assertThat(cluster.world.failureOf(Future.join(attempts))).isInstanceOf(Unavailable.class)
+          .hasMessageContaining("1000 times at once");
+      requireLivesAsLongAsItsClient(cluster, client, known.id());
+    });
+  }
+
+  @Test
   void theNewsOfAnOldConnectionsEndIsLostAndSentAgain() {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
@@ -116,11 +132,7 @@ class ResumeScriptsTest {
         Session session = host.sessions().open(LEASE_MS, Future::succeededFuture);
         return session.kept().map(session);
       }));
-      SimulatedHost next = cluster.follower();
-      cluster.network.set(at.machine, next.machine, Wire.DROPS);
-      cluster.consensus.elect(next.log, true);
-      cluster.world.run(1_000);
-      cluster.network.heal();
+      cluster.electOneThatMisses(at);
       for (long endMs = cluster.world.nowMs() + 4_000; cluster.world.nowMs() < endMs;) {
         Promise<Void> displaced = Promise.promise();
         cluster.world.await("a resume", at.ask(host -> host.sessions().resume(known.id(), known.secret(), () -> {
@@ -138,11 +150,7 @@ class ResumeScriptsTest {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
       SimulatedClient client = cluster.client(at, LEASE_MS);
-      SimulatedHost next = cluster.follower();
-      cluster.network.set(at.machine, next.machine, Wire.DROPS);
-      cluster.consensus.elect(next.log, true);
-      cluster.world.run(1_000);
-      cluster.network.heal();
+      cluster.electOneThatMisses(at);
       requireLivesAsLongAsItsClient(cluster, client, client.session());
     });
   }

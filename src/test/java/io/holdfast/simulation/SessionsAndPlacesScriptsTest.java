@@ -221,11 +221,7 @@ class SessionsAndPlacesScriptsTest {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
       deploy(cluster, at, "greeter");
-      SimulatedHost next = cluster.follower();
-      cluster.network.set(at.machine, next.machine, Wire.DROPS);
-      cluster.consensus.elect(next.log, true);
-      cluster.world.run(1_000);
-      cluster.network.heal();
+      SimulatedHost next = cluster.electOneThatMisses(at);
       cluster.world.run(5_000);
       assertThat(cluster.world.await("a greeting", next.call(Caller.anonymous(), "greeter", "greet"))).isEqualTo(HELLO);
     });

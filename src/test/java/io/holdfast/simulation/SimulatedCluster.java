@@ -218,6 +218,16 @@ final class SimulatedCluster {
     consensus(partition).elect(null, true);
   }
 
+  /** Elects a follower, and loses what that host sends it in its first second. Returns the new leader. */
+  SimulatedHost electOneThatMisses(SimulatedHost at) {
+    SimulatedHost next = follower();
+    network.set(at.machine, next.machine, SimulatedNetwork.Wire.DROPS);
+    consensus.elect(next.log, true);
+    world.run(1_000);
+    network.heal();
+    return next;
+  }
+
   /** Has that host run one of the host's own operations. */
   Future<Value> command(SimulatedHost at, String operation, Value... arguments) {
     return at.call(Caller.anonymous(), "", operation, arguments);

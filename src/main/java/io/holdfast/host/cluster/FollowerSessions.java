@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 final class FollowerSessions implements SessionLeader {
   private static final int MOST_AT_ONCE = 10_000;
   private static final long RETRY_MS = 250;
+  private static final int LONGEST_LINE = 1_000;
   private static final Future<Value> DONE = Future.succeededFuture(Value.none());
 
   private final Leadership leadership;
@@ -38,8 +39,12 @@ final class FollowerSessions implements SessionLeader {
   private final SessionTable sessions;
   private final Scheduler clock;
   private final Map<String, Future<Void>> adopting = new HashMap<>(); // on the core's thread
-  private final Map<String, Future<?>> latestSteps = new HashMap<>(); // likewise; by session, until they complete
+  private final Map<String, Line> lines = new HashMap<>(); // likewise; by session, until all steps have completed
   private int introductions; // likewise; only the latest is repeated
+
+  /** The steps for one session. @param length how many have joined since it was last empty */
+  private record Line(Future<?> last, int length) {
+  }
 
   FollowerSessions(Leadership leadership, Forwarder forwarder, NodeLink link, SessionTable sessions, Scheduler clock) {
     this.leadership = leadership;
@@ -113,12 +118,17 @@ final class FollowerSessions implements SessionLeader {
   }
 
   @Override
-  public <T> Future<T> inOrder(String id, Supplier<Future<T>> step) {
+  public <T> Future<T> inOrder(String id, boolean mayRefuse, Supplier<Future<T>> step) {
     return clock.ask(() -> {
-      Future<?> before = latestSteps.get(id);
-      Future<T> done = before == null ? step.get() : before.transform(over -> clock.ask(step));
-      latestSteps.put(id, done);
-      return done.onComplete(over -> clock.run(() -> latestSteps.remove(id, done)));
+      Line before = lines.get(id);
+      if (mayRefuse && before != null && before.length >= LONGEST_LINE) {
+        throw new Unavailable("this session is resumed or renewed " + LONGEST_LINE + " times at once, the limit; wait "
+            + "for an answer before you ask again");
+      }
+      Future<T> done = before == null ? step.get() : before.last.transform(over -> clock.ask(step));
+      Line line = new Line(done, before == null ? 1 : before.length + 1);
+      lines.put(id, line);
+      return done.onComplete(over -> clock.run(() -> lines.remove(id, line)));
     });
   }
 
@@ -140,8 +150,8 @@ final class FollowerSessions implements SessionLeader {
   }
 
   private Future<Value> displaced(String id) {
-    if (latestSteps.containsKey(id)) { // this news may have overtaken the answer to a resume
-      inOrder(id, () -> endConnection(sessions.find(id)));
+    if (lines.containsKey(id)) { // this news may have overtaken the answer to a resume
+      inOrder(id, false, () -> endConnection(sessions.find(id)));
     }
     Session session = sessions.find(id);
     Session.Attachment before = session == null ? null : session.attach(null);

@@ -29,8 +29,10 @@ public interface SessionLeader {
   /**
    * Runs the step on the core's thread, when the earlier steps for that session have completed. The leader knows only
    * the node of a connection, and would take a late or repeated message about an old one for news of the current one.
+   *
+   * @param mayRefuse whether it fails with {@code Unavailable} if too many steps wait
    */
-  <T> Future<T> inOrder(String id, Supplier<Future<T>> step);
+  <T> Future<T> inOrder(String id, boolean mayRefuse, Supplier<Future<T>> step);
 
   /** A client of this node resumes the session. Gives the number of its connection, when no other one uses it. */
   Future<Integer> attach(String id, ClientInfo client);

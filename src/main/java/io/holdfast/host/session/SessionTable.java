@@ -193,7 +193,7 @@ public final class SessionTable implements LoggedSessions {
   }
 
   private Future<Session> resumeAtLeader(SessionOpened opened, ClientInfo client, Session.Attachment attachment) {
-    return cluster.inOrder(opened.session(), () -> cluster.attach(opened.session(), client)
+    return cluster.inOrder(opened.session(), true, () -> cluster.attach(opened.session(), client)
         .map(number -> attachHere(opened, client, attachment, number)));
   }
 
@@ -240,7 +240,8 @@ public final class SessionTable implements LoggedSessions {
     if (isKeptHere() || session.leaseMs() == 0) {
       detached(session, attachment, session.leaseMs());
     } else { // the leader must not hear of its opening afterwards
-      session.kept().onComplete(kept -> cluster.inOrder(session.id(), () -> detachAtLeader(session, attachment)));
+      session.kept().onComplete(kept ->
+          cluster.inOrder(session.id(), false, () -> detachAtLeader(session, attachment)));
     }
   }
 
