@@ -128,7 +128,8 @@ final class Server {
   private Journal openJournal() {
     Path directory = data.resolve("journal");
     JournalOptions options = settings.formerLimits().applyTo(new JournalOptions(directory))
-        .setSnapshotBytes(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES));
+        .setSnapshotBytes(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES))
+        .setSpillBytes(settings.whole(Setting.JOURNAL_SPILL_BYTES));
     try {
       DiskJournal.Surroundings surroundings = DiskJournal.Surroundings.of(directory, Server::inOneBurst, this::tell);
       return cluster.isEmpty() ? DiskJournal.open(options, surroundings) : ClusterJournal.open(options, surroundings,

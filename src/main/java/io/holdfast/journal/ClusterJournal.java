@@ -127,6 +127,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     return JournalThreads.<Void>call(worker, () -> {
       replica = restored;
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
+      disk.scratch().empty();
       prepareFiles(disk.files());
       partitions.lookAtDisk();
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
@@ -238,6 +239,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   public Optional<JournalLoad> load() {
     Ownership owner = server.owner();
     return Optional.of(owner == null ? new JournalLoad(0, 0, 0, disk.room().bytes()) : owner.journal().queue().load());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<Scratch> scratch() {
+    return Optional.of(disk.scratch());
   }
 
   @Override
@@ -457,6 +464,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       }
       server.close();
       disk.stop();
+      disk.scratch().close();
       lock.close(); // last, because then another process may use the directory
       worker.shutdown();
       return null;

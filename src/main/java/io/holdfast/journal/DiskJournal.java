@@ -124,6 +124,7 @@ public class DiskJournal implements Journal {
     if (!PartitionFiles.stored(disk.options().getDirectory()).isEmpty()) {
       throw BadJournal.ofPartitions();
     }
+    disk.scratch().empty();
     disk.files().prepare(file.begun());
     long bytes = disk.files().bytes();
     AtomicLong bytesRead = new AtomicLong();
@@ -220,6 +221,12 @@ public class DiskJournal implements Journal {
     return Optional.ofNullable(queue).map(RecordQueue::load);
   }
 
+  @ApiStatus.Internal
+  @Override
+  public Optional<Scratch> scratch() {
+    return Optional.of(disk.scratch());
+  }
+
   @Override
   public boolean durable() {
     return true;
@@ -265,6 +272,7 @@ public class DiskJournal implements Journal {
           + " does not answer, so the journal is still open and "
           + "locked until this process ends: check the disk, then kill the process");
     }
+    disk.scratch().close();
     lock.close(); // last, because then another process may use the directory
     log.debug("the journal in {} is closed", disk.options().getDirectory());
   }

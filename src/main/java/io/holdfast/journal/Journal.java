@@ -91,6 +91,12 @@ public interface Journal {
     return Optional.empty();
   }
 
+  /** Where its objects may keep state that does not fit into the heap; empty if it has no disk. */
+  @ApiStatus.Internal
+  default Optional<Scratch> scratch() {
+    return Optional.empty();
+  }
+
   /** Whether records survive the process. */
   boolean durable();
 

@@ -10,10 +10,13 @@ import java.nio.file.Path;
 public final class JournalOptions {
   /** By default a journal writes a snapshot when its log has grown by 64 MiB. */
   public static final long DEFAULT_SNAPSHOT_BYTES = 64L << 20;
+  /** By default a long queue keeps its next 8 MiB in the heap. */
+  public static final long DEFAULT_SPILL_BYTES = 8L << 20;
 
   private final Path directory;
   private long snapshotBytes = DEFAULT_SNAPSHOT_BYTES;
   private long snapshotRecords = 500_000; // a start reads them in a few seconds
+  private long spillBytes = DEFAULT_SPILL_BYTES;
   private long waitingBytes = 64L << 20; // a slow disk writes them in a few seconds
   private long reserveBytes = 64L << 20; // as much as may wait for the disk
 
@@ -32,6 +35,7 @@ public final class JournalOptions {
     this.directory = directory;
     snapshotBytes = other.snapshotBytes;
     snapshotRecords = other.snapshotRecords;
+    spillBytes = other.spillBytes;
     waitingBytes = other.waitingBytes;
     reserveBytes = other.reserveBytes;
   }
@@ -60,6 +64,19 @@ public final class JournalOptions {
   /** Sets after how many records the journal writes a snapshot, however small they are; default 500,000. */
   public JournalOptions setSnapshotRecords(long snapshotRecords) {
     this.snapshotRecords = atLeast(1, "snapshotRecords", snapshotRecords);
+    return this;
+  }
+
+  public long getSpillBytes() {
+    return spillBytes;
+  }
+
+  /**
+   * Sets how many bytes of its next items a long queue keeps in the heap, and how many bytes of idle actors stay there;
+   * default 8 MiB. The rest goes to files in the journal's directory.
+   */
+  public JournalOptions setSpillBytes(long spillBytes) {
+    this.spillBytes = atLeast(1, "spillBytes", spillBytes);
     return this;
   }
 

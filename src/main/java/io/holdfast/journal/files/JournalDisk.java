@@ -1,6 +1,7 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
@@ -21,14 +22,19 @@ import org.jetbrains.annotations.ApiStatus;
  * @param snapshotter runs what writes snapshots, deletes files and reads them for a backup
  */
 @ApiStatus.Internal
-public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, DiskRoom room, Executor burst,
-    ScheduledExecutorService patient, ExecutorService snapshotter) {
+public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, DiskRoom room, Scratch scratch,
+    Executor burst, ScheduledExecutorService patient, ExecutorService snapshotter) {
   private static final long LOOK_FOR_ROOM_MS = 200;
 
   /** @param freeBytes of the disk */
   public JournalDisk(JournalOptions options, LogHead head, LongSupplier freeBytes, Executor burst) {
-    this(new JournalOptions(options), new LogFiles(options.getDirectory()), head,
-        new DiskRoom(freeBytes, System::nanoTime, options.getReserveBytes()), burst,
+    this(new JournalOptions(options), head, new DiskRoom(freeBytes, System::nanoTime, options.getReserveBytes()),
+        burst);
+  }
+
+  private JournalDisk(JournalOptions options, LogHead head, DiskRoom room, Executor burst) {
+    this(options, new LogFiles(options.getDirectory()), head, room,
+        new Scratch(options.getDirectory().resolve("scratch"), options.getSpillBytes(), room), burst,
         Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal")),
         Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot")));
   }
