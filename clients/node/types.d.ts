@@ -826,7 +826,7 @@ export interface SharedPool<V = any> extends SharedObject {
 
   /** Returns what the attached workers offer, and what each of them does now. */
   offered(): Promise<{ functions: string[]; classes: any; workers: ({ number: number; name: string; code: boolean;
-      running: number; idle: number })[] }>;
+      running: number; idle: number })[]; declined?: number | null }>;
 
   /** Runs a function that the caller sends along, in a worker that accepts code. Otherwise as call. */
   run(code: V, args?: readonly V[], named?: object, tries?: Integer): Promise<V>;
@@ -836,18 +836,19 @@ export interface SharedPool<V = any> extends SharedObject {
    * if the wait ends first. A call that was taken belongs to the session that took it: if that ends, the call is
    * lost. Answers of calls that nobody waits for any more are ignored. With most = 0 it returns only news:
    * forget_object and cancel_task. With 'thread' it returns only what concerns objects whose id begins with this
-   * name and a '/', and nobody else gets that: so an object can have a thread of its own. Fails with ObjectGone if
-   * the worker is not attached.
+   * name and a '/', and nobody else gets that: so an object can have a thread of its own. An answer with 'lacks'
+   * declines a call that has not begun: it waits for another worker. Fails with ObjectGone if the worker is not
+   * attached.
    */
   take(worker: string, done?: readonly ({ id: Integer; result: V; error: { type: string; message: string; arguments:
       readonly V[] | null; stack: string | null; instance: V | null } | null; object: { id: string; typeid: string;
-      methods: readonly string[] } | null; unstarted: boolean | null })[], most?: Integer, wait?: number | null,
-      thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named: any; attempt:
-      number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any; attempt:
-      number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named: any;
-      timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[]; named:
-      any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
-      })[]>;
+      methods: readonly string[] } | null; unstarted: boolean | null; lacks?: string | null })[], most?: Integer, wait?:
+      number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named:
+      any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any;
+      attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named:
+      any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[];
+      named: any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id:
+      number })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,

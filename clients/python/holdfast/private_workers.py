@@ -143,6 +143,7 @@ def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
     _leave_signals_to_program()
     _end_with_parent()
     functions = worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {})
+    functions.declines = False  # no worker will come that has more than this one
     worker.own_pools.clear()  # those of the parent, after a fork
     threading.Thread(target=worker.lend, args=(functions, lambda: _Substitute(asks)), daemon=True).start()
     if process.current_process().name == SUBSTITUTE:
@@ -156,5 +157,6 @@ def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
     _end_with_parent()
     host = worker.Host(at, key)
     registry, classes = worker.of_registry(office if isinstance(office, dict) else office()._registry)
-    worker.Objects(host, "objects-%d" % os.getpid(), worker.with_pool(host, registry), classes, ()).run(
-        _once(attached))
+    objects = worker.Objects(host, "objects-%d" % os.getpid(), worker.with_pool(host, registry), classes, ())
+    objects.declines = False
+    objects.run(_once(attached))

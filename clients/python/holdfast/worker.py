@@ -66,6 +66,17 @@ class Gone(Exception):
     """The host does not know this worker any more."""
 
 
+class Lacks(pickle.UnpicklingError):
+    """This process cannot import something that a pickle names. Another worker may be able to."""
+
+    def __init__(self, what: str) -> None:
+        super().__init__(what)
+        self.what = what
+
+    def __str__(self) -> str:
+        return "the worker has no %s" % self.what
+
+
 def say(text, to=2):
     os.write(to, (text + "\n").encode())  # in one piece, because other processes write there, too
 
@@ -78,6 +89,9 @@ def dumps(value):
     out = io.BytesIO()
     try:
         reduction.ForkingPickler(out).dump(value)
+    except Lacks:
+        out = io.BytesIO()
+        AbsentPickler(out).dump(value)
     except pickle.PickleError as error:  # from Python 3.14 on, what Script raises is passed on as it is
         if not isinstance(sys.modules["__main__"], Script) or (
                 isinstance(error, pickle.PicklingError) and "__main__" not in str(error)):
@@ -95,6 +109,108 @@ class ProgramPickler(reduction.ForkingPickler):
         if isinstance(value, type) and value.__module__ == "__main__":
             setattr(sys.modules["__main__"], value.__name__, value)  # where pickle looks for it
         return NotImplemented
+
+
+# ---------------------------------------------------------------- what this process cannot import
+
+class Reader(pickle.Unpickler):
+    """Raises Lacks for what cannot be imported. Another project may have a module of the same name."""
+
+    def find_class(self, module: str, name: str):
+        try:
+            return super().find_class(module, name)
+        except AttributeError as error:
+            if module not in sys.modules:  # its import has failed
+                raise
+            raise Lacks("'%s' in module '%s'" % (name, module)) from error
+
+    def load(self):
+        try:
+            return super().load()
+        except ImportError as error:
+            is_module = isinstance(error, ModuleNotFoundError) and error.name
+            raise Lacks("module '%s'" % error.name if is_module else "working import (%s)" % error) from error
+
+
+def imported(data: bytes):
+    """What is in the pickle. @raises Lacks"""
+    return Reader(io.BytesIO(data)).load()
+
+
+class Absent(Exception):
+    """Stands for a function, class or instance that this process cannot import and only passes on: the Pool of a
+    multiprocessing client may live in a worker of another project. It keeps the steps by which its pickle makes the
+    real one. It is an exception because a task may raise it."""
+
+    def __init__(self, what: str, opcode: bytes, *operands) -> None:
+        super().__init__(what)
+        self.what, self.steps = what, [(opcode, operands)]
+
+    def __setstate__(self, state) -> None:
+        self.steps.append((pickle.BUILD, (state,)))
+
+    def __setitem__(self, key, value) -> None:
+        self.steps.append((pickle.SETITEM, (key, value)))
+
+    def append(self, item) -> None:
+        self.steps.append((pickle.APPEND, (item,)))
+
+    def _refuse(self, *args, **named):
+        raise Lacks(self.what)
+
+    __call__ = __iter__ = __reduce_ex__ = _refuse
+
+
+class AbsentReader(pickle._Unpickler):  # only the one that is written in Python lets single opcodes be replaced
+    """Puts an Absent in place of what cannot be imported, and of all that is made with it."""
+
+    dispatch = dict(pickle._Unpickler.dispatch)
+
+    def find_class(self, module: str, name: str):
+        try:
+            return super().find_class(module, name)
+        except (ImportError, AttributeError):
+            return Absent("'%s' of module '%s'" % (name, module), pickle.STACK_GLOBAL, module, name)
+
+    def make(self, opcode: bytes, count: int) -> None:
+        operands = self.stack[-count:]
+        maker = operands[1][0] if operands[0] is getattr else operands[0]  # a bound method
+        if isinstance(maker, Absent):
+            self.stack[-count:] = [Absent(maker.what, opcode, *operands)]
+        else:
+            pickle._Unpickler.dispatch[opcode[0]](self)
+
+    dispatch[pickle.REDUCE[0]] = lambda self: self.make(pickle.REDUCE, 2)
+    dispatch[pickle.NEWOBJ[0]] = lambda self: self.make(pickle.NEWOBJ, 2)
+    dispatch[pickle.NEWOBJ_EX[0]] = lambda self: self.make(pickle.NEWOBJ_EX, 3)
+
+
+class AbsentPickler(pickle._Pickler):
+    """Writes each Absent as what it stands for."""
+
+    def __init__(self, out: io.BytesIO) -> None:
+        super().__init__(out, 4)
+        self.dispatch_table = reduction.ForkingPickler(out).dispatch_table
+
+    def save(self, value, save_persistent_id: bool = True) -> None:
+        if not isinstance(value, Absent) or id(value) in self.memo:
+            return super().save(value, save_persistent_id)
+        for number, (opcode, operands) in enumerate(value.steps):
+            for operand in operands:
+                self.save(operand)
+            self.write(opcode)
+            if number == 0 and id(value) in self.memo:  # its own arguments contain it, so it is complete
+                return self.write(pickle.POP + self.get(self.memo[id(value)][0]))
+            elif number == 0:
+                self.memoize(value)
+
+
+def passed_on(data: bytes):
+    """What is in a pickle that is meant for another process."""
+    try:
+        return pickle.loads(data)
+    except (ImportError, AttributeError):
+        return AbsentReader(io.BytesIO(data)).load()
 
 
 # ---------------------------------------------------------------- the host
@@ -179,7 +295,7 @@ class Link:
 
     def send(self, request):
         self.send_bytes(request)
-        kind, result = pickle.loads(self.recv_bytes())
+        kind, result = passed_on(self.recv_bytes())
         if kind == "#RETURN":
             return result
         raise result if kind == "#ERROR" else managers.RemoteError(result)
@@ -213,12 +329,12 @@ class Script(types.ModuleType):
             "there and for the workers: then functions are sent along" % name)
 
 
-def opened(task):
+def opened(task, loads=pickle.loads):
     """The arguments of a call: (args, named), and of a function that was sent along also the function."""
     if "problem" in task:
         raise ValueError(task["problem"])
     try:
-        return pickle.loads(task["pickle"])
+        return loads(task["pickle"])
     except EOFError as error:
         raise pickle.UnpicklingError("the arguments cannot be opened: %s" % error) from error
 
@@ -230,7 +346,8 @@ def raised(error, sent=None):
     if isinstance(error, Exception):  # a SystemExit should not end the client
         try:
             instance = dumps(error if sent is None else sent)
-            pickle.loads(instance)  # some exceptions can be pickled and not be opened again
+            if not isinstance(error, Absent):
+                pickle.loads(instance)  # some exceptions can be pickled and not be opened again
             described["pickle"] = instance
         except Exception:
             pass  # the client gets a RemoteError with the stack
@@ -264,7 +381,8 @@ class Taker:
             elif not done:
                 raise
             problem = refused("the call has run, but the host refused its answer: %s" % error)
-            return self.link.take(self.worker, [each if "unstarted" in each else dict(id=each["id"], error=problem)
+            return self.link.take(self.worker, [each if "unstarted" in each or "lacks" in each
+                                                else dict(id=each["id"], error=problem)
                                                 for each in done], most, wait, self.thread)
 
     def answer(self, task, **outcome):
@@ -276,8 +394,11 @@ class Taker:
 class Worker:
     """Something that is attached to the host for as long as this process lives."""
 
+    declines = True  # whether it leaves a call to others if it cannot import what the call needs
+
     def __init__(self, host, name):
         self.host, self.name = host, name
+        self.lacked = None  # what it has said last that it does not have
         self.id = None  # a new one each time that it is attached
         self.leaving, self._leave = False, queue.SimpleQueue()
         self.number = None  # by which others know it
@@ -320,6 +441,17 @@ class Worker:
             self.id = None
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
             time.sleep(pause)
+
+    def decline(self, taker: Taker, task: dict, lacks: Lacks) -> None:
+        """Gives back a call that has not begun. A host before version 0.3 fails it with the error."""
+        cause = lacks.__cause__
+        error = raised(cause, pool.ExceptionWithTraceback(cause, cause.__traceback__))
+        if not self.declines:
+            return taker.answer(task, error=error)
+        if self.lacked != lacks.what:
+            self.lacked = lacks.what
+            say("holdfast worker %s leaves tasks to other workers: it has no %s" % (self.name, lacks.what))
+        taker.answer(task, lacks=lacks.what, error=error)
 
     def leave_on_signal(self):
         """SIGTERM lets this process end as soon as it has answered the calls that it runs."""
@@ -442,9 +574,16 @@ class Functions(Worker):
 
     def answer(self, taker, task):
         try:
-            args, named, *code = opened(task)
-            function = code[0] if code else self.functions[task["function"]]
-            taker.answer(task, pickle=dumps(function(*args, **named)))
+            try:
+                if task["type"] == "run_code":
+                    args, named, function = opened(task, imported)
+                    run = ready(function, args, named)
+                else:
+                    args, named = opened(task)
+                    run = functools.partial(self.functions[task["function"]], *args, **named)
+            except Lacks as lacks:
+                return self.decline(taker, task, lacks)
+            taker.answer(task, pickle=dumps(run()))
         except BaseException as error:  # sys.exit() too: the caller has to know
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 
@@ -500,7 +639,8 @@ def lend(worker, start_substitute):
 def all_are_busy(host):
     try:
         with Link(host) as link:
-            return not any(each["code"] and each["idle"] for each in link.ask(WORKERS, "offered")["workers"])
+            offered = link.ask(WORKERS, "offered")  # if a declined call waits, those who are idle cannot run it
+            return "declined" in offered or not any(each["code"] and each["idle"] for each in offered["workers"])
     except (OSError, EOFError, managers.RemoteError):
         return False  # the host is away
 
@@ -519,16 +659,29 @@ def own_id(ident):
     return ident.rpartition("/")[2]
 
 
+def require_here(callbacks: tuple) -> None:
+    """Callbacks run in the process that has the Pool. One that fails there would stop all results of the pool."""
+    try:
+        reduction.ForkingPickler(io.BytesIO()).dump(callbacks)
+    except Lacks as lacks:
+        raise ImportError("the worker that has this Pool cannot import the callback: it has no %s. Install that for "
+                          "all workers, or use holdfast.Manager, whose callbacks run in the client"
+                          % lacks.what) from None
+
+
 class Line:
     """What the server takes for the connection of a client, who makes one call."""
 
-    def __init__(self, taker, task):
-        self.taker, self.task = taker, task
+    def __init__(self, taker, task, of_pool=False):
+        self.taker, self.task, self.of_pool = taker, task, of_pool
 
     def recv(self):
         if self.task is None:
             raise EOFError  # the server leaves, and keeps nothing of the call alive
-        args, named = opened(self.task)  # what this raises, the server reports to the caller
+        # what is raised here, the server reports to the caller
+        args, named = opened(self.task, passed_on if self.of_pool else pickle.loads)
+        if self.of_pool and self.task["method"].endswith("_async"):
+            require_here(args[3:] + (named.get("callback"), named.get("error_callback")))
         return own_id(self.task["object"]), self.task["method"], args, named
 
     def send(self, message):
@@ -657,7 +810,12 @@ class Objects(Worker):
 
     def make(self, taker, task, prefix=""):
         try:
-            args, named = opened(task)
+            try:  # all workers offer these two, whatever their project
+                args, named = opened(task, imported if task["typeid"] in ("Pool", "Barrier") else pickle.loads)
+            except Lacks as lacks:
+                if prefix or not self.declines:
+                    raise lacks.__cause__ from None
+                return self.decline(taker, task, lacks)
             ident, exposed = self.server.create(None, task["typeid"], *args, **named)
             taker.answer(task, object={"id": prefix + ident, "typeid": task["typeid"], "methods": list(exposed)})
         except BaseException as error:
@@ -666,7 +824,7 @@ class Objects(Worker):
                 self.left(taker.thread)
 
     def call(self, taker, task):
-        line = Line(taker, task)
+        line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
         try:
             self.server.serve_client(line)
         except SystemExit as error:
@@ -736,7 +894,7 @@ def opened_code(code):
     """The initializer and the function share their global variables, also from one task to the next.
 
     @return what was sent, and the pools whose initializers have run there: both are forgotten together"""
-    return pickle.loads(code), set()
+    return imported(code), set()
 
 
 def initialize(done: set, number: str, initializer, initargs: tuple) -> None:
@@ -754,17 +912,36 @@ def sent(code, number, initargs, chunk, args, named):
 
 def sent_in_parts(code: bytes, number: str, task: bytes, proxies: list):
     """Runs a task that has functions or classes of the program anywhere in it; see Parts."""
+    return ready_parts(code, number, task, proxies)()
+
+
+def ready_parts(code: bytes, number: str, task: bytes, proxies: list):
     things, done = opened_code(code)
 
-    class Reader(pickle.Unpickler):
+    class PartsReader(Reader):
         def find_class(self, module, name):
             if (module, name) == ("holdfast_worker", "part"):
                 return lambda is_proxy, place: (proxies if is_proxy else things)[place]
             return super().find_class(module, name)
 
-    initializer, initargs, function, args, named = Reader(io.BytesIO(task)).load()
-    initialize(done, number, initializer, initargs)
-    return function(*args, **named)
+    initializer, initargs, function, args, named = PartsReader(io.BytesIO(task)).load()
+
+    def run():
+        initialize(done, number, initializer, initargs)
+        return function(*args, **named)
+    return run
+
+
+def ready(function, args: tuple, named: dict):
+    """Opens the pickles inside a task, and returns what runs it. So a task that lacks something has not begun."""
+    if function is counted:
+        number, most, *task = args
+        args = number, most, ready(*task), (), {}
+    elif function is sent_in_parts:
+        return ready_parts(*args)
+    elif function is sent:
+        opened_code(args[0])  # it is kept
+    return lambda: function(*args, **named)
 
 
 def part(is_proxy: bool, place: int):

@@ -77,7 +77,6 @@ def pool(client):
         assert "Unknown" in str(raises(RemoteError, tasks.apply, hosted.die))
         assert "the function has left" in str(raises(RemoteError, tasks.apply, hosted.leave))
         assert "pickle" in str(raises(TypeError, tasks.apply, hosted.unpicklable))
-        assert "hosted_elsewhere" in str(raises(RemoteError, tasks.apply, hosted_elsewhere()))
         assert "defined in the program that the client runs" in str(raises(RemoteError, tasks.apply, raises))
         assert "cannot be opened here" in str(raises(Exception, tasks.apply, hosted.square, (hosted.Unopenable(),)))
         raises(ZeroDivisionError, tasks.apply, divmod, (1, 0))
@@ -139,14 +138,6 @@ def many(client, objects, callers):
     assert sorted(got) == list(range(callers))
     del made
     print("pieces of memory:", before, left_alone(witness))
-
-
-def hosted_elsewhere():
-    """A function of a module that the worker does not have."""
-    module = type(sys)("hosted_elsewhere")
-    exec("def nothing(): pass", module.__dict__)
-    sys.modules["hosted_elsewhere"] = module
-    return module.nothing
 
 
 def registered(client):

@@ -86,6 +86,11 @@ final class StuckFinder {
     Use use = object.use().orElse(null);
     if (use instanceof Use.Queue queue) {
       queue(object, queue);
+    } else if (use instanceof Use.Pool pool && pool.unfit().filter(this::isLong).isPresent()) {
+      Use.Unfit unfit = pool.unfit().get();
+      found.add(new Stuck(Reason.NO_TAKER, List.of(object.name()), List.of(), unfit.calls()
+          + (unfit.calls() == 1 ? " call waits" : " calls wait") + " for a worker that has " + unfit.lacks()
+          + ". Start one where that is installed.", unfit.sinceMs(), (int) unfit.calls()));
     } else if (use instanceof Use.Pool pool && pool.waiting() > 0 && object.stillMs() >= thresholds.silentMs()) {
       found.add(new Stuck(Reason.NO_TAKER, List.of(object.name()), List.of(), "Calls that wait for a worker: "
           + pool.waiting() + ". Calls that occupy the workers: " + pool.running() + ". None has ended for "
@@ -99,6 +104,11 @@ final class StuckFinder {
 
   private boolean isLong(Who.Waits wait) {
     return wait.waitedMs() >= thresholds.silentMs();
+  }
+
+  /** As a deadlock, it does not end by itself. And the pool may go on with the calls of others meanwhile. */
+  private boolean isLong(Use.Unfit unfit) {
+    return unfit.sinceMs() >= thresholds.deadlockMs();
   }
 
   private void add(Reason reason, InUse object, List<String> causes, String text, long sinceMs) {

@@ -1,5 +1,6 @@
 package io.holdfast.overview;
 
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** What some types tell about how they are used, besides who holds them and who waits. */
@@ -66,12 +67,27 @@ public sealed interface Use {
    * @param waiting calls that no worker has taken
    * @param running calls that workers run
    * @param over how many have ended since the pool was made
+   * @param unfit those of the waiting calls that no attached worker can run
    */
-  record Pool(long waiting, long running, long over) implements Use {
+  record Pool(long waiting, long running, long over, Optional<Unfit> unfit) implements Use {
+    /** A pool whose workers can run all its calls. */
+    public Pool(long waiting, long running, long over) {
+      this(waiting, running, over, Optional.empty());
+    }
+
     @Override
     public long progress() {
       return over;
     }
+  }
+
+  /**
+   * Calls of a pool that all its workers have declined.
+   *
+   * @param lacks what the workers do not have, in their words
+   * @param sinceMs how long ago the first of these calls was declined
+   */
+  record Unfit(long calls, String lacks, long sinceMs) {
   }
 
   /**

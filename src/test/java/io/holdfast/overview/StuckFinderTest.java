@@ -144,6 +144,15 @@ class StuckFinderTest {
   }
 
   @Test
+  void callsThatNoWorkerCanRunAreStuckAlsoWhileOthersEnd() {
+    Use lasting = new Use.Pool(3, 4, 9, Optional.of(new Use.Unfit(2, "module 'staff'", LONG)));
+    assertThat(only(stuck(List.of(), object("workers", List.of(), List.of(), lasting, 0)), Reason.NO_TAKER))
+        .isEqualTo("workers: 2 calls wait for a worker that has module 'staff'. Start one where that is installed.");
+    Use fresh = new Use.Pool(3, 4, 9, Optional.of(new Use.Unfit(2, "module 'staff'", 10)));
+    assertThat(stuck(List.of(), object("workers", List.of(), List.of(), fresh, 0))).isEmpty();
+  }
+
+  @Test
   void aHostThatRefusesWritesIsStuckItself() {
     NodeView full = new NodeView(new Node("n", "10.0.0.1:7880", true, 0, 0, false, "the disk is full"), 0, 0, List.of(),
         List.of(), List.of());

@@ -172,6 +172,62 @@ class PoolObjectTest {
     assertThat(only.result()).isEqualTo(Value.of(5));
   }
 
+  private KitCall decline(String worker, KitCall take, String lacks) {
+    return take(worker, Map.of("id", number(task(take)), "lacks", lacks));
+  }
+
+  @Test
+  void aDeclinedCallWaitsForAWorkerThatHasNotDeclinedIt() {
+    attach("w1");
+    attach("w2");
+    KitCall once = kit.callAnonymously("run", "code", List.of(), Map.of(), 1);
+    KitCall first = decline("w1", take("w1"), "module 'a'");
+    assertThat(detail("workers_lack")).as("w2 has not tried").isNull();
+    KitCall second = decline("w2", take("w2"), "module 'b'");
+    assertThat(List.of(first, second, once)).noneMatch(KitCall::isAnswered);
+    assertThat(detail("workers_lack")).isEqualTo(Value.of("module 'b'"));
+    assertThat(((DictValue) kit.callAnonymously("offered").result()).get("declined")).isEqualTo(Value.of(1));
+
+    attach("w3");
+    DictValue task = task(take("w3"));
+    assertThat(task.get("attempt")).isEqualTo(Value.of(1));
+    handIn("w3", answer(task, 5));
+    assertThat(once.result()).isEqualTo(Value.of(5));
+    assertThat(((DictValue) kit.callAnonymously("offered").result()).get("declined")).isNull();
+  }
+
+  @Test
+  void aWorkerThatDeclinesACallGetsThoseBehindIt() {
+    attach("w1");
+    kit.callAnonymously("run", "foreign");
+    kit.callAnonymously("run", "own");
+    assertThat(task(decline("w1", take("w1"), "m".repeat(1_000))).get("code")).isEqualTo(Value.of("own"));
+    assertThat(detail("workers_lack")).isEqualTo(Value.of("m".repeat(255) + "…"));
+  }
+
+  @Test
+  void aDeclinedCallGoesToAnIdleWorkerAtOnce() {
+    attach("w1");
+    attach("w2");
+    kit.callAnonymously("run", "code");
+    KitCall taken = take("w1");
+    KitCall idle = take("w2");
+    decline("w1", taken, "module 'a'");
+    assertThat(task(idle)).isEqualTo(task(taken));
+  }
+
+  @Test
+  void aDeclinedCallHasNotRunWhenTheLastWorkerStaysAway() {
+    attach("w1");
+    KitCall call = kit.callAnonymously("run", "code");
+    decline("w1", take("w1"), "module 'a'");
+    kit.passTime(60_000);
+    assertThat(call.isAnswered()).isFalse();
+    kit.endSession("w1");
+    kit.passTime(30_000);
+    assertThat(call.failure()).isInstanceOf(Unavailable.class);
+  }
+
   @Test
   void aFunctionThatNobodyOffersIsRefusedAndTheMessageNamesThoseThereAre() {
     attach("w1", "score", "rank");

@@ -1,11 +1,24 @@
 package io.holdfast.types.pool;
 
-/** What a worker must offer to run a call. */
-record Need(Kind kind, String name) {
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What a worker must offer to run a call.
+ *
+ * @param declinedBy the numbers of the workers that offer it, and have found that they cannot run the call
+ * @param lacks what the last of them does not have; empty if no worker has declined the call
+ */
+record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
   enum Kind { FUNCTION, CLASS, CODE }
 
   /** That the worker accepts functions by value. */
   static final Need CODE = new Need(Kind.CODE, "");
+
+  Need(Kind kind, String name) {
+    this(kind, name, Set.of(), "");
+  }
 
   static Need function(String name) {
     return new Need(Kind.FUNCTION, name);
@@ -13,5 +26,22 @@ record Need(Kind kind, String name) {
 
   static Need typeid(String name) {
     return new Need(Kind.CLASS, name);
+  }
+
+  boolean wasDeclined() {
+    return !declinedBy.isEmpty();
+  }
+
+  /** The same as workers offer it. */
+  Need offer() {
+    return wasDeclined() ? new Need(kind, name) : this;
+  }
+
+  /** The same without this worker. @param isAttached the others are forgotten, because workers come and go */
+  Need without(long worker, String what, Predicate<Long> isAttached) {
+    Set<Long> all = new HashSet<>(declinedBy);
+    all.removeIf(isAttached.negate());
+    all.add(worker);
+    return new Need(kind, name, Set.copyOf(all), what);
   }
 }

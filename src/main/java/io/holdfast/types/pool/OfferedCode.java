@@ -1,7 +1,9 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.model.AbsentIfEmpty;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a pool can run now.
@@ -9,8 +11,15 @@ import java.util.Map;
  * @param functions names for {@code call}
  * @param classes names for {@code make}
  * @param workers those who run it, the one that was idle for longest first
+ * @param declined how many calls wait that some workers cannot run; empty if there are none
  */
-public record OfferedCode(List<String> functions, Map<String, HostedClass> classes, List<AttachedWorker> workers) {
+public record OfferedCode(List<String> functions, Map<String, HostedClass> classes, List<AttachedWorker> workers,
+    @AbsentIfEmpty Optional<Integer> declined) {
+
+  /** A pool in which no declined call waits. */
+  public OfferedCode(List<String> functions, Map<String, HostedClass> classes, List<AttachedWorker> workers) {
+    this(functions, classes, workers, Optional.empty());
+  }
 
   /**
    * A worker.

@@ -16,7 +16,7 @@ final class PendingTask {
   }
 
   private final long id;
-  private final Need need; // null for a method: only the thread that has the object can run it
+  private Need need; // null for a method: only the thread that has the object can run it
   private final WorkerThread thread; // null for anything else
   private final int tries;
   private final long weight;
@@ -27,6 +27,7 @@ final class PendingTask {
   private String taker; // the session that has taken it; null while none has
   private int attempts;
   private int refusals;
+  private long declinedAtMs;
   private TaskAnswer<Value> answer;
   private HoldfastException failure;
 
@@ -123,6 +124,17 @@ final class PendingTask {
   void giveBack() {
     lose();
     attempts--;
+  }
+
+  /** The one who took it cannot run it. @param narrower what it needs from now on */
+  void decline(Need narrower, long nowMs) {
+    giveBack();
+    need = narrower;
+    declinedAtMs = nowMs;
+  }
+
+  long declinedAtMs() {
+    return declinedAtMs;
   }
 
   // ---------------------------------------------------------------- what its caller is told

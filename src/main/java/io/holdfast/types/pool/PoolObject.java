@@ -23,6 +23,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -291,9 +293,9 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     return worker.farewell().enterOr(wait, () -> worker.running() == 0, () -> false, () -> true);
   }
 
-  /** Of the tasks of pools, which any worker can run: none should be idle because another has taken them all. */
+  /** Of the tasks of pools, which many workers can run: none should be idle because another has taken them all. */
   private int shareOf(PoolWorker worker, int most) {
-    int waiting = worker.offers(Need.CODE) ? tasks.waitingCode() : 0;
+    int waiting = tasks.waiting(need -> need.kind() == Need.Kind.CODE && worker.offers(need));
     return waiting == 0 ? most : Math.min(most, 1 + (waiting - 1) / workers.count(Need.CODE));
   }
 
@@ -309,6 +311,12 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
       task.giveBack();
       tasks.queue(task);
       workers.wakeAll();
+    } else if (task != null && task.need() != null && answer.lacks().isPresent()) {
+      tasks.takeBack(task);
+      task.decline(task.need().without(worker.number(), shortened(answer.lacks().get()),
+          number -> workers.find(number) != null), nowMs());
+      tasks.queue(task);
+      workers.wakeFor(task);
     } else if (task != null) {
       task.answer(answer);
     } else if (worker.wasAbandoned(answer.id())) { // otherwise it was answered before, or another worker runs it now
@@ -363,7 +371,8 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
       attached.add(new AttachedWorker(worker.number(), worker.name(), worker.offers(Need.CODE), worker.running(),
           worker.takers().size()));
     }
-    return Future.succeededFuture(new OfferedCode(List.copyOf(workers.functions()), classes, attached));
+    return Future.succeededFuture(new OfferedCode(List.copyOf(workers.functions()), classes, attached,
+        Optional.of(tasks.waiting(Need::wasDeclined)).filter(count -> count > 0)));
   }
 
   // ---------------------------------------------------------------- ends
@@ -485,7 +494,16 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
 
   @Override
   protected Use use() {
-    return new Use.Pool(tasks.waiting(), tasks.taken(), over);
+    return new Use.Pool(tasks.waiting(), tasks.taken(), over, unfit());
+  }
+
+  /** The calls that all workers have declined. */
+  private Optional<Use.Unfit> unfit() {
+    Predicate<Need> unmet = need -> need.wasDeclined() && !workers.offers(need);
+    List<PendingTask> oldest = tasks.oldest(unmet);
+    return oldest.stream().map(PendingTask::declinedAtMs).min(Long::compare).map(sinceMs -> new Use.Unfit(
+        tasks.waiting(unmet), listed(oldest.stream().map(task -> task.need().lacks()).distinct().sorted().toList()),
+        nowMs() - sinceMs));
   }
 
   @Override
@@ -494,6 +512,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     details.accept("waiting_calls", Value.of(tasks.waiting()));
     details.accept("running_calls", Value.of(tasks.taken()));
     details.accept("bytes", Value.of(tasks.bytes()));
+    unfit().ifPresent(unfit -> details.accept("workers_lack", Value.of(unfit.lacks())));
   }
 
   // ---------------------------------------------------------------- words
@@ -508,7 +527,10 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
 
   private String knownFunctions() {
     Set<String> all = workers.functions();
-    return all.isEmpty() ? "" : "; there are " + all.stream().limit(MOST_SHOWN).collect(Collectors.joining(", "))
-        + (all.size() > MOST_SHOWN ? " …" : "");
+    return all.isEmpty() ? "" : "; there are " + listed(all);
+  }
+
+  private static String listed(Collection<String> all) {
+    return all.stream().limit(MOST_SHOWN).collect(Collectors.joining(", ")) + (all.size() > MOST_SHOWN ? " …" : "");
   }
 }

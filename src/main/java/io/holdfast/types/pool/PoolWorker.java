@@ -101,7 +101,7 @@ final class PoolWorker {
   }
 
   boolean offers(Need need) {
-    return offers.contains(need);
+    return offers.contains(need.offer()) && !need.declinedBy().contains(number());
   }
 
   /** Those who wait for whatever comes. */

@@ -78,8 +78,9 @@ public interface SharedPool<V> {
       + "returns none if the wait ends first. A call that was taken belongs to the session that took it: if that ends, "
       + "the call is lost. Answers of calls that nobody waits for any more are ignored. With most = 0 it returns only "
       + "news: forget_object and cancel_task. With 'thread' it returns only what concerns objects whose id begins with "
-      + "this name and a '/', and nobody else gets that: so an object can have a thread of its own. Fails with "
-      + "ObjectGone if the worker is not attached.")
+      + "this name and a '/', and nobody else gets that: so an object can have a thread of its own. An answer with "
+      + "'lacks' declines a call that has not begun: it waits for another worker. Fails with ObjectGone if the worker "
+      + "is not attached.")
   Future<List<WorkerTask<V>>> take(String worker, @Default("[]") List<TaskAnswer<V>> done, @Default("1") int most,
       Wait wait, @Default("\"\"") String thread);
 }

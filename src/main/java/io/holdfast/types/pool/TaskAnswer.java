@@ -1,5 +1,6 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.model.AbsentIfEmpty;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,17 @@ import java.util.Optional;
  * @param error what it raised; null if it did not
  * @param object the object that was made, or that a method returned to be shared; null for a value
  * @param unstarted true if the worker gives the call back before it has begun: another may take it
+ * @param lacks what the worker would need to begin the call, such as {@code module 'staff'}. The call then waits for
+ *     another worker. Hosts before version 0.3 ignore this and take the error
  */
 public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
-    Optional<Boolean> unstarted) {
+    Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks) {
+
+  /** The answer of a worker that lacks nothing. */
+  public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
+      Optional<Boolean> unstarted) {
+    this(id, result, error, object, unstarted, Optional.empty());
+  }
 
   /** The answer to a call that has run. */
   public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object) {

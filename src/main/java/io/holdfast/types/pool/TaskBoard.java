@@ -12,8 +12,6 @@ import java.util.function.Predicate;
 
 /** The calls of a pool that are not answered yet: some wait for a worker, the others were taken by one. */
 final class TaskBoard {
-  private static final TreeMap<Long, PendingTask> NONE = new TreeMap<>();
-
   private int mostCalls;
   private long mostBytes;
   private final Map<Need, TreeMap<Long, PendingTask>> waiting = new LinkedHashMap<>(); // no map in it is empty
@@ -99,12 +97,23 @@ final class TaskBoard {
 
   /** Those that wait for a worker that offers this. */
   List<PendingTask> waitingFor(Need need) {
-    return waiting.containsKey(need) ? List.copyOf(waiting.get(need).values()) : List.of();
+    return waiting.entrySet().stream().filter(each -> each.getKey().offer().equals(need))
+        .flatMap(each -> each.getValue().values().stream()).toList();
   }
 
-  /** How many wait for a worker that accepts functions by value. */
-  int waitingCode() {
-    return waiting.getOrDefault(Need.CODE, NONE).size();
+  /** How many wait with such a need. */
+  int waiting(Predicate<Need> which) {
+    int count = 0;
+    for (Map.Entry<Need, TreeMap<Long, PendingTask>> each : waiting.entrySet()) {
+      count += which.test(each.getKey()) ? each.getValue().size() : 0;
+    }
+    return count;
+  }
+
+  /** For each such need, the oldest call that waits with it. */
+  List<PendingTask> oldest(Predicate<Need> which) {
+    return waiting.entrySet().stream().filter(each -> which.test(each.getKey()))
+        .map(each -> each.getValue().firstEntry().getValue()).toList();
   }
 
   /** The oldest call that this thread of the worker can run; null when there is none. */
