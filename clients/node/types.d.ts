@@ -1706,10 +1706,10 @@ export interface Host {
       address: string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({
       ago_ms: number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota:
       string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
-      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; waiting:
-      number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text:
-      string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
-      number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
+      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk:
+      number; waiting: number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms:
+      number; text: string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what:
+      string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

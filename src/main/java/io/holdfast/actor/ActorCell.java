@@ -1,14 +1,15 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
+import io.holdfast.actor.ActorTotals.Share;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
-import io.holdfast.object.QuotaAccount;
 import java.util.List;
 
 /**
- * All that the host has of an idle actor: its name, and its facts as a snapshot would have them. So it has no context,
- * timer or session of its own. Only its {@link ActorShard} changes it, unless a method says otherwise.
+ * All that the heap has of an idle actor: its name, and its facts as a snapshot would have them. So it has no context,
+ * timer or session of its own. One that is only on disk has no cell. Only its {@link ActorShard} changes it, unless a
+ * method says otherwise.
  */
 final class ActorCell {
   final String name;
@@ -24,14 +25,22 @@ final class ActorCell {
   long dueMs = ActorData.NEVER;
   /** How often in a row its reminders could not run. */
   byte delays;
-  private volatile Summary summary = Summary.NOTHING;
-  private List<QuotaAccount> quotas = List.of(); // guarded by this; those that count it
+  /** As the file was given it last; null if it never was. */
+  IdleActor.Keys onDisk;
+  /** Its bytes in the file, from its arrival until it is idle again; else null. */
+  byte[] asRead;
+  /** How many of its messages the relay has, which refer to this cell. Written under the relay's lock. */
+  volatile int messages;
+  private volatile Summary summary;
+  private List<Share> shares; // guarded by this; those that count it; null until it is in its table
 
-  ActorCell(String name, long incarnation, ActorShard shard, ActorCounts counts) {
+  /** @param summary as the totals of the table have it */
+  ActorCell(String name, long incarnation, ActorShard shard, Summary summary) {
     this.name = name;
     this.incarnation = incarnation;
     this.shard = shard;
-    this.counts = counts;
+    this.summary = summary;
+    counts = shard.table().totals().of(name);
   }
 
   /** Callable from any thread. */
@@ -46,47 +55,43 @@ final class ActorCell {
 
   /** The record of its creation. */
   Made made() {
-    return new Made(name, incarnation, ActorObject.STORED.name(), ActorTable.NO_OPTIONS);
+    return StoredActor.made(name, incarnation);
   }
 
   // ---------------------------------------------------------------- what it counts for
 
-  /** Counts the actor as it is now, for its type and its quotas. In a closed table it counts as nothing. */
-  synchronized void count(Summary latest) {
-    Summary now = shard.table().isOpen() ? latest : Summary.NOTHING;
-    Summary before = summary;
+  /** It is in its table now, where {@link #recount} finds it. */
+  synchronized void joined() {
+    shares = shard.table().totals().shares();
+  }
+
+  /** Counts the actor as it is now, for its type and its quotas. */
+  synchronized void count(Summary now) {
+    shard.table().totals().add(name, counts, shares, summary, now);
     summary = now;
-    int more = Long.signum(now.bytes()) - Long.signum(before.bytes());
-    if (more > 0) {
-      quotas = shard.table().host().quotasOf(name);
-    }
-    book(more, now.bytes() - before.bytes());
-    if (more != 0) {
-      shard.table().counted(counts, more);
-    }
-    counts.sawVersion(now.version(), name);
   }
 
-  /** The host has other quotas. Callable from any thread. */
-  synchronized void recount() {
-    if (exists()) {
-      book(-1, -summary.bytes());
-      quotas = shard.table().host().quotasOf(name);
-      book(1, summary.bytes());
+  /**
+   * The host has other quotas. Callable from any thread.
+   *
+   * @return whether this has counted it for the new ones. If not, they have only its changes since it came from disk
+   */
+  synchronized boolean recount() {
+    List<Share> before = shares;
+    if (before == null || before == shard.table().totals().shares()) {
+      return false;
     }
-  }
-
-  private void book(int objects, long bytes) {
-    for (QuotaAccount quota : quotas) {
-      quota.addObjects(objects);
-      quota.add(0, bytes);
-    }
+    joined();
+    shares.stream().filter(share -> !before.contains(share))
+        .forEach(share -> share.add(name, Summary.NOTHING, summary));
+    return true;
   }
 
   /** Why a quota does not let it come to exist, or grow; null if none says so. */
   synchronized String refusalOfQuotas() {
-    for (QuotaAccount quota : exists() ? quotas : shard.table().host().quotasOf(name)) {
-      String refusal = exists() ? quota.refusalOfGrowth() : quota.refusalOfObject();
+    for (Share share : shares) {
+      String refusal = !share.covers.test(name) ? null
+          : exists() ? share.account.refusalOfGrowth() : share.account.refusalOfObject();
       if (refusal != null) {
         return refusal;
       }

@@ -17,6 +17,7 @@ final class ActorCounts {
   final String type;
   final AtomicLong actors = new AtomicLong();
   final AtomicLong loaded = new AtomicLong();
+  final AtomicLong onDisk = new AtomicLong(); // and not in the heap
   final AtomicLong waiting = new AtomicLong();
   private volatile long latestVersion;
   private String latestVersionAt; // this and the rest: guarded by this
@@ -69,7 +70,7 @@ final class ActorCounts {
   synchronized ActorUse use(long nowMs, Event message) {
     Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
         : new Event(nowMs - delayedSinceMs, delay);
-    return new ActorUse(type, actors.get(), loaded.get(), waiting.get(),
+    return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
         Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)));
   }

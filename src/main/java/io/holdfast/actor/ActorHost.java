@@ -11,7 +11,8 @@ import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What actors need of their host. All of it is callable from any thread. */
@@ -31,8 +32,8 @@ public interface ActorHost {
   /** Why the host takes no further object; null if it does. */
   String refusalOfObject();
 
-  /** The quotas that cover this name. */
-  List<QuotaAccount> quotasOf(String name);
+  /** The quotas, and which names each covers. */
+  Map<QuotaAccount, Predicate<String>> quotas();
 
   /** Whether an object that is no actor has this name. */
   boolean hasObject(String name);

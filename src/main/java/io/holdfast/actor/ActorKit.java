@@ -5,7 +5,8 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
-import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -18,7 +19,7 @@ import io.holdfast.overview.ActorUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class ActorKit<T> {
     this.key = key;
     name = ActorNames.of(declaration, key);
     classes.add(this, actors.read());
-    start(List.of());
+    start(new ReplayedActors(ActorDisk.NONE));
   }
 
   /**
@@ -81,7 +82,7 @@ public final class ActorKit<T> {
     return new ActorKit<>(actors, declaration, key);
   }
 
-  private void start(Collection<StoredActor> stored) {
+  private void start(ReplayedActors stored) {
     loop.run(() -> table = new ActorTable(host, classes, List.of(loop), stored));
   }
 
@@ -132,7 +133,7 @@ public final class ActorKit<T> {
   /** Restarts with other classes, for example with their next versions. */
   public ActorKit<T> restart(Actors next) {
     List<ActorClass> read = next.read();
-    List<StoredActor> stored = stop();
+    ReplayedActors stored = stop();
     classes.add(this, read);
     start(stored);
     return this;
@@ -144,15 +145,14 @@ public final class ActorKit<T> {
     return this;
   }
 
-  private List<StoredActor> stop() {
-    StoredActor.Replay replay = new StoredActor.Replay((session, latest) -> true, () -> PartitionLayout.UNDIVIDED);
-    List<StoredActor> stored = new ArrayList<>();
+  private ReplayedActors stop() {
+    ReplayedActors stored = new ReplayedActors(ActorDisk.NONE);
     Replica.Capture all = table.capture();
     for (Optional<Captured> next = all.next().result(); next.isPresent(); next = all.next().result()) {
       Captured state = next.get();
-      StoredActor actor = replay.add(state.made());
-      actor.replay(runtime -> StoredActor.unpack(state, runtime));
-      stored.add(actor);
+      stored.replay(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(), state.answers()));
+      stored.replay(new KeptFacts(state.made().incarnation(), state.facts() == null ? List.of(new byte[0])
+          : Arrays.stream(state.facts()).map(byte[].class::cast).toList())); // a broken one stays so
     }
     table.close(new Unavailable("the kit was restarted; call again"));
     return stored;

@@ -32,6 +32,7 @@ import java.util.TreeSet;
 /**
  * The actors of one event loop. It loads them for their calls, reminders and messages, and unloads the idle ones. All
  * of that happens on the loop, so no call can meet an actor that is being unloaded. One timer serves all of them.
+ * Its {@link ActorSpill} moves unloaded ones to disk and back.
  */
 final class ActorShard {
   /** An actor is unloaded when nobody has used it for so long. */
@@ -40,6 +41,7 @@ final class ActorShard {
   static final long LONGEST_RETRY_MS = 30_000;
   /** With more, those that were used longest ago are unloaded sooner. */
   private static final int MOST_LOADED = 16_384;
+  private static final int LEAST_LOADED = 256;
   private static final long FIRST_RETRY_MS = 250;
   /** Somebody may set the wall clock, so look at it again after this time. */
   private static final long LONGEST_SLEEP_MS = 10_000;
@@ -52,6 +54,7 @@ final class ActorShard {
 
   private final ActorTable table;
   private final Loop loop;
+  private final ActorSpill spill;
   private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
@@ -66,6 +69,7 @@ final class ActorShard {
   ActorShard(ActorTable table, Loop loop) {
     this.table = table;
     this.loop = loop;
+    spill = new ActorSpill(this);
   }
 
   ActorTable table() {
@@ -79,6 +83,25 @@ final class ActorShard {
   // ---------------------------------------------------------------- calls
 
   void call(Call call) {
+    String name = call.target().name();
+    if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
+      spill.bring(call);
+    } else {
+      callInHeap(call);
+    }
+  }
+
+  private boolean isAway(String name) {
+    return spill.mayHave(name) && !table.isInHeap(name);
+  }
+
+  /** Completes when the actor is in the heap, if it exists. */
+  Future<Void> bring(String name) {
+    return table.isOpen() && isAway(name) ? spill.bring(name) : Future.succeededFuture();
+  }
+
+  /** The disk does not have the actor, unless the heap has it, too. */
+  void callInHeap(Call call) {
     LoadedActor actor;
     try {
       table.requireOpen();
@@ -150,7 +173,9 @@ final class ActorShard {
   }
 
   private LoadedActor load(ActorCell cell, Future<Void> earlier) {
-    if (loaded.size() >= StoredActor.shareOf(MOST_LOADED, table.host().layout())) {
+    spill.withdraw(cell);
+    if (loaded.size() >= Math.min(table.shareOfShard(table.file().disk().mostLoaded()),
+        Math.max(LEAST_LOADED, MOST_LOADED / table.host().layout().count()))) {
       unloadEldest(2, Long.MAX_VALUE);
     }
     LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
@@ -213,7 +238,31 @@ final class ActorShard {
       remove(cell, table.journal().append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
     } else if (state.facts().length == 0) {
       plan(cell, loop.wallMs() + LONGEST_RETRY_MS);
+    } else {
+      settle(cell);
     }
+  }
+
+  /** Lets the actor go to disk, unless something needs it in the heap. Whatever that is calls this when it ends. */
+  void settle(ActorCell cell) {
+    if (mayLeave(cell)) {
+      spill.offer(cell);
+    }
+  }
+
+  boolean mayLeave(ActorCell cell) {
+    Captured idle = cell.idle;
+    return table.file().disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
+        && !reminded.contains(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
+        && table.isInHeap(cell);
+  }
+
+  /** The file has the actor as it is. */
+  void leave(ActorCell cell) {
+    due.remove(cell);
+    withoutClass.remove(cell);
+    cell.counts.onDisk.incrementAndGet();
+    table.left(cell);
   }
 
   /** @param durable completes when the journal has the end of the actor */
@@ -223,6 +272,7 @@ final class ActorShard {
     forget(cell);
     due.remove(cell);
     withoutClass.remove(cell);
+    spill.removed(cell);
     cell.count(Summary.NOTHING);
     table.remove(cell);
   }
@@ -255,6 +305,7 @@ final class ActorShard {
       timer.stop();
     }
     List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
+    spill.close(reason);
     loaded.clear();
     due.clear();
     withoutClass.clear();
@@ -269,9 +320,12 @@ final class ActorShard {
   void begin(Iterator<ActorCell> cells) {
     for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
       ActorCell cell = cells.next();
-      plan(cell, cell.exists() ? cell.summary().dueMs(loop.wallMs()) : loop.wallMs());
-      if (table.isOpen() && StoredActor.mayReferToAnonymous(cell.idle)) {
-        load(cell);
+      if (table.isOpen() && table.isInHeap(cell)) {
+        plan(cell, cell.exists() ? cell.summary().dueMs(loop.wallMs()) : loop.wallMs());
+        if (StoredActor.mayReferToAnonymous(cell.idle)) {
+          load(cell);
+        }
+        settle(cell);
       }
     }
     if (cells.hasNext() && table.isOpen()) {
@@ -340,6 +394,13 @@ final class ActorShard {
     }
   }
 
+  /** Whether more actors with due reminders would only fill the heap. */
+  boolean isBehindWithReminders() {
+    return !due.isEmpty() && due.first().dueMs <= loop.wallMs()
+        || due.size() > MOST_REMINDED && table.host().refusalOfGrowth() != null
+        && due.first().dueMs <= loop.wallMs() + LONGEST_RETRY_MS;
+  }
+
   private boolean mayRemind() {
     return !due.isEmpty() && reminded.size() < MOST_REMINDED;
   }
@@ -349,6 +410,7 @@ final class ActorShard {
       load(cell);
     } else if (cell.summary().dueMs(loop.wallMs()) > wallMs) {
       planReminder(cell);
+      settle(cell);
     } else if (table.classes().find(cell.counts.type) == null) {
       withoutClass.add(cell);
     } else {
@@ -380,6 +442,7 @@ final class ActorShard {
     }
     cell.delays = 0;
     planReminder(cell);
+    settle(cell);
   }
 
   /** A reminder could not run, and is still there. Those that were not due at that time do not wait for it. */

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
+import io.holdfast.actor.ActorTotals.Share;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -20,23 +21,29 @@ import io.holdfast.overview.Overview.Event;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.io.UncheckedIOException;
 import java.util.AbstractMap;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actors of one partition, for as long as this host leads it. A host that leads again has another table, so
@@ -46,42 +53,54 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ActorTable {
   static final DictValue NO_OPTIONS = DictValue.of();
+  private static final Logger log = LoggerFactory.getLogger(ActorTable.class);
 
   private final ActorHost host;
   private final ActorClasses classes;
   private final Journal journal;
   private final List<ActorShard> shards;
   private final MessageRelay relay;
-  private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>();
-  private final Map<String, ActorCounts> counts = new ConcurrentHashMap<>();
-  private final AtomicInteger size = new AtomicInteger();
+  private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
+  private final ActorFile file;
+  private final DiskReminders reminders;
+  private final ActorTotals totals;
+  private final Map<String, ActorCounts> counts;
   private final UnfitStates unfit = new UnfitStates();
   private final Runnable stopListening;
+  private volatile String unreadable; // why the latest read of an actor has failed; null if it has not
   private volatile HoldfastException closed; // null while it is open
 
   /** Takes over the actors of a journal. Their reminders run and their messages leave from now on. */
-  public ActorTable(ActorHost host, ActorClasses classes, List<? extends Loop> loops, Collection<StoredActor> stored) {
+  public ActorTable(ActorHost host, ActorClasses classes, List<? extends Loop> loops, ReplayedActors stored) {
     this.host = host;
     this.classes = classes;
     journal = host.journal().current();
+    file = stored.file;
+    totals = stored.totals;
+    counts = totals.byType;
+    reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
     relay = new MessageRelay(host, loops.get(0));
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
-    for (StoredActor actor : stored) {
-      String name = actor.made().object();
-      ActorCell cell = add(name, actor.made().incarnation(), shardOf(name));
-      actor.moveTo(cell).forEach(message -> relay.restore(cell, message));
-      if (!cell.exists() || cell.summary().reminderMs() != ActorData.NEVER
-          || StoredActor.mayReferToAnonymous(cell.idle)) {
-        toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
-      }
+    for (StoredActor actor : stored.handOver()) {
+      ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
+      actor.outbox().forEach(message -> relay.restore(cell, message));
+      toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
+    }
+    totals.book(true);
+    if (file.isUsed()) { // the quotas may be others than at the beginning of the replay
+      file.disk().writer().execute(this::recount);
+    } else {
+      recount();
     }
     toLookAt.forEach((shard, own) -> shard.loop().run(() -> shard.begin(own.iterator())));
     stopListening = classes.whenChanged(() -> {
       unfit.clear();
       shards.forEach(shard -> shard.loop().run(shard::classesChanged));
+      loops.get(0).run(reminders::classesChanged);
     });
     loops.get(0).run(relay::start);
+    loops.get(0).run(reminders::look);
   }
 
   // ---------------------------------------------------------------- calls
@@ -94,10 +113,16 @@ public final class ActorTable {
         || host.layout().spreadsActor(name);
   }
 
-  /** Whether this actor has a state, a reminder or a message. */
+  /** Whether this actor is in the heap, and has a state, a reminder or a message. */
   public boolean has(String name) {
     ActorCell cell = cells.get(name);
     return cell != null && cell.exists();
+  }
+
+  /** Whether an actor of this type has a state, a reminder or a message. */
+  public boolean hasActorsOf(String type) {
+    ActorCounts known = counts.get(type);
+    return known != null && known.actors.get() > 0;
   }
 
   /** Runs a call of a name that this table {@link #covers}. Calls of one thread run in their order. */
@@ -152,6 +177,50 @@ public final class ActorTable {
     return unfit;
   }
 
+  ActorFile file() {
+    return file;
+  }
+
+  ActorTotals totals() {
+    return totals;
+  }
+
+  /** What each shard gets of an amount that is meant for the whole host. */
+  long shareOfShard(long amount) {
+    return amount / shards.size() / host.layout().count();
+  }
+
+  /** Why no actor may grow now, whatever its quotas; null if they may. */
+  String refusalOfGrowth() {
+    String ofDisk = file.trouble();
+    return ofDisk != null ? ofDisk : host.refusalOfGrowth();
+  }
+
+  /** Tells the operator. @return the error for the calls of an actor that could not be read */
+  Unavailable unreadable(Throwable why) {
+    String what = "idle actors cannot be read from disk (" + why.getMessage() + "); try again, and restart this host "
+        + "if it goes on. The journal has all of them";
+    if (unreadable == null) {
+      log.warn(what, why);
+    }
+    unreadable = what;
+    return new Unavailable("the call did not run: " + what);
+  }
+
+  boolean remindsFromDisk(long atMs, long wallMs) {
+    return reminders.isAhead(atMs, wallMs);
+  }
+
+  Future<Void> bring(String name) {
+    ActorShard shard = shardOf(name);
+    return on(shard, () -> shard.bring(name)).compose(brought -> brought);
+  }
+
+  Future<Boolean> isBehindWithReminders() {
+    return Future.all(shards.stream().map(shard -> on(shard, shard::isBehindWithReminders)).toList())
+        .map(all -> all.list().contains(true));
+  }
+
   boolean isOpen() {
     return closed == null;
   }
@@ -181,7 +250,7 @@ public final class ActorTable {
       return there;
     }
     ActorNames.key(name);
-    ActorCell added = add(name, host.journal().newNumber(), shard);
+    ActorCell added = add(new ActorCell(name, host.journal().newNumber(), shard, Summary.NOTHING));
     if (!host.mayAdd(name)) { // afterwards: whoever decides says so first, and then looks for actors
       remove(added);
       throw new Unavailable("'" + name + "' is being given to a partition; try again in a moment");
@@ -189,21 +258,39 @@ public final class ActorTable {
     return added;
   }
 
-  private ActorCell add(String name, long incarnation, ActorShard shard) {
-    ActorCell cell = new ActorCell(name, incarnation, shard,
-        counts.computeIfAbsent(ActorNames.type(name), ActorCounts::new));
-    cells.put(name, cell);
+  /** Adds an actor that the journal has, and the totals have counted. */
+  ActorCell add(Captured state, Summary summary, IdleActor.Keys onDisk) {
+    String name = state.made().object();
+    ActorCell cell = new ActorCell(name, state.made().incarnation(), shardOf(name), summary);
+    cell.idle = state;
+    cell.isStored = true;
+    cell.onDisk = onDisk;
+    unreadable = null;
+    return add(cell);
+  }
+
+  private ActorCell add(ActorCell cell) {
+    cells.put(cell.name, cell);
+    cell.joined();
     return cell;
+  }
+
+  boolean isInHeap(String name) {
+    return cells.containsKey(name);
+  }
+
+  boolean isInHeap(ActorCell cell) {
+    return cells.get(cell.name) == cell;
+  }
+
+  /** It is only on disk now. */
+  void left(ActorCell cell) {
+    cells.remove(cell.name, cell);
   }
 
   void remove(ActorCell cell) {
     cells.remove(cell.name, cell);
     unfit.note(cell.counts.type, cell.name, null);
-  }
-
-  void counted(ActorCounts ofType, int more) {
-    ofType.actors.addAndGet(more);
-    size.addAndGet(more);
   }
 
   // ---------------------------------------------------------------- for the host
@@ -219,11 +306,35 @@ public final class ActorTable {
 
   /** How many actors have a state, a reminder or a message. */
   public int size() {
-    return size.get();
+    return totals.size();
   }
 
-  /** The names from this one on, in order. Each comes with its actor as a listing shows it, or with null. */
-  public Iterator<Map.Entry<String, Made>> from(String name, boolean inclusive) {
+  /**
+   * The names from this one on, in order: more than so many, unless there are no more. Each comes with its actor as a
+   * listing shows it, or with null. Completes on any thread.
+   */
+  public Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int most) {
+    Iterator<Map.Entry<String, Made>> inHeap = inHeapFrom(name, inclusive);
+    TreeMap<String, Made> found = new TreeMap<>();
+    while (inHeap.hasNext() && found.size() <= most) { // first: one that leaves the heap is on disk before
+      Map.Entry<String, Made> one = inHeap.next();
+      found.put(one.getKey(), one.getValue());
+    }
+    Supplier<Iterator<Map.Entry<String, Made>>> all = () -> {
+      for (ActorFile.Named one : file.names(name, inclusive, most + 1)) {
+        if (!found.containsKey(one.name())) {
+          found.put(one.name(), one.incarnation() == null ? null
+              : new Made(one.name(), one.incarnation(), ActorNames.type(one.name()), NO_OPTIONS));
+        }
+      }
+      return found.entrySet().stream().limit(most + 1L).iterator();
+    };
+    return !file.isUsed() ? Future.succeededFuture(found.entrySet().iterator())
+        : file.soon(all).recover(e -> Future.failedFuture(isOpen() ? unreadable(e) : closed));
+  }
+
+  /** As {@link #from}, of the actors in the heap. */
+  public Iterator<Map.Entry<String, Made>> inHeapFrom(String name, boolean inclusive) {
     Iterator<ActorCell> rest = cells.tailMap(name, inclusive).values().iterator();
     return new Iterator<>() {
       @Override
@@ -261,12 +372,38 @@ public final class ActorTable {
         problems.put(type, problem);
       }
     });
-    return List.copyOf(problems.values());
+    return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
+        .map(what -> "I" + what.substring(1) + ".")).toList();
   }
 
-  /** The host has other quotas. Looks at every actor. */
+  /** The host may have other quotas. Only for a new one does this look at every actor, also on disk. Blocks. */
   public void recount() {
-    cells.values().forEach(ActorCell::recount);
+    file.whileUnchanged(() -> {
+      List<Share> before = totals.shares();
+      List<Share> added = totals.adopt(host.quotas());
+      if (totals.shares() == before) {
+        return;
+      }
+      Set<Long> counted = new HashSet<>();
+      for (ActorCell cell : cells.values()) {
+        if (cell.recount() && file.isUsed()) {
+          counted.add(cell.incarnation);
+        }
+      }
+      if (!added.isEmpty()) {
+        countOnDisk(added, counted);
+      }
+    });
+  }
+
+  private void countOnDisk(List<Share> shares, Set<Long> except) {
+    try {
+      file.forEach(except, actor -> shares.forEach(share -> share.add(actor.name(), Summary.NOTHING, actor.summary())));
+    } catch (UncheckedIOException e) {
+      if (isOpen()) {
+        log.warn("new quotas do not count all actors, which cannot be read from disk; restart this host", e);
+      }
+    }
   }
 
   /** Unloads the actors that are not busy. */
@@ -302,10 +439,18 @@ public final class ActorTable {
     return on(shard, () -> shard.load(findOrAdd(name, shard)).object().data());
   }
 
-  /** The actors for a snapshot. */
+  /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
   public Replica.Capture capture() {
-    Iterator<ActorCell> all = cells.values().iterator();
-    return () -> next(all).map(actor -> {
+    List<ActorCell> inHeap = List.copyOf(cells.values());
+    Iterator<ActorCell> all = inHeap.iterator();
+    boolean hasFile = file.isUsed(); // afterwards: one that leaves the heap is on disk before
+    Supplier<List<IdleActor>> pages = file.pages(!hasFile ? Set.of()
+        : inHeap.stream().map(cell -> cell.incarnation).collect(Collectors.toSet()));
+    Deque<IdleActor> page = new ArrayDeque<>();
+    Supplier<Future<Optional<Captured>>> onDisk = () -> (!page.isEmpty() || !hasFile ? Future.succeededFuture()
+        : file.inBackground(() -> page.addAll(pages.get())))
+        .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
+    return () -> next(all).compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one)).map(actor -> {
       requireOpen(); // else some may have been left out
       return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
     });
@@ -330,15 +475,16 @@ public final class ActorTable {
     closed = reason;
     relay.close();
     stopListening.run();
-    return onEachShard(shard -> shard.close(reason));
+    shards.get(0).loop().run(reminders::close);
+    return onEachShard(shard -> shard.close(reason)).eventually(file::close);
   }
 
   /**
    * Takes the actors of a closed table out of their quotas, and lets go of them: a message that waits in a queue may
-   * refer to the table for long. Looks at every actor.
+   * refer to the table for long.
    */
   public void uncount() {
-    cells.values().forEach(cell -> cell.count(Summary.NOTHING));
+    totals.book(false);
     onEachShard(shard -> { }).onComplete(quiet -> cells.clear()); // no call that runs may miss its actor
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -131,7 +132,7 @@ final class KitHost implements ActorHost {
   }
 
   @Override
-  public List<QuotaAccount> quotasOf(String name) {
-    return List.of();
+  public Map<QuotaAccount, Predicate<String>> quotas() {
+    return Map.of();
   }
 }

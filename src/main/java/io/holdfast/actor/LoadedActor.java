@@ -100,7 +100,7 @@ final class LoadedActor implements ObjectEnvironment {
    * @throws HoldfastException if there is no room for that
    */
   void requireRoom(BooleanSupplier grows) {
-    String ofHost = table.host().refusalOfGrowth();
+    String ofHost = table.refusalOfGrowth();
     String ofLimits = cell.exists() ? null : table.host().refusalOfObject();
     ofLimits = ofLimits == null ? cell.refusalOfQuotas() : ofLimits;
     if ((ofHost != null || ofLimits != null) && grows.getAsBoolean()) {

@@ -194,6 +194,7 @@ final class MessageRelay {
       target.byAge.add(lane);
     }
     sender.counts.waiting.incrementAndGet();
+    sender.messages++;
     return message;
   }
 
@@ -261,6 +262,7 @@ final class MessageRelay {
       lane.messages.remove();
     }
     lane.sender.counts.waiting.addAndGet(-count);
+    lane.sender.messages -= count;
     if (!lane.messages.isEmpty()) {
       target.byAge.add(lane);
     } else if (target.lanes.remove(lane.sender, lane) && target.lanes.isEmpty()) {

@@ -6,74 +6,49 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
-import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * An actor that a journal brings back, or that a follower keeps a copy of. Only those with the latest records have a
- * runtime. The others are packed: their facts are encoded, as in a snapshot.
+ * One of the {@link ReplayedActors}, which guard it. It has a runtime, or is packed: its facts are encoded, as in a
+ * snapshot.
  */
 @ApiStatus.Internal
 public final class StoredActor {
-  private static final int MOST_UNPACKED = 16_384;
-  private static final int LEAST_SHARE = 256;
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost();
+  /** A broken actor is listed, too. */
+  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE);
 
-  /** The actors of one replay. It guards all of them. */
-  public static final class Replay {
-    private final Deque<StoredActor> unpacked = new ArrayDeque<>();
-    private final BiPredicate<String, Long> lives;
-    private final Supplier<PartitionLayout> layout;
-
-    /** @param lives as {@link SessionLedger#mayRepeat} */
-    public Replay(BiPredicate<String, Long> lives, Supplier<PartitionLayout> layout) {
-      this.layout = layout;
-      this.lives = (session, latest) -> session.equals(Caller.OF_MESSAGES) || lives.test(session, latest);
-    }
-
-    public StoredActor add(Made made) {
-      return new StoredActor(this, made);
-    }
-
-    /** Forgets the actors, which a table has now, or nobody. */
-    public synchronized void clear() {
-      unpacked.clear();
-    }
-  }
-
-  private final Replay replay;
+  /** As the file was given it last; null if it never was. */
+  IdleActor.Keys onDisk;
   private final Made made;
   private Captured packed; // null before its first record, and while it has a runtime
   private Summary summary = Summary.NOTHING; // this and the next: as of its packing
   private List<MessageSent> outbox = List.of();
+  private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
   private ActorObject object;
 
-  private StoredActor(Replay replay, Made made) {
-    this.replay = replay;
-    this.made = new Made(made.object(), made.incarnation(), ActorObject.STORED.name(), ActorTable.NO_OPTIONS);
+  StoredActor(Made made) {
+    this.made = made;
   }
 
-  /** What each partition gets of a number of actors that is meant for a whole host. */
-  static int shareOf(int actors, PartitionLayout layout) {
-    return Math.max(LEAST_SHARE, actors / layout.count());
+  StoredActor(IdleActor read) {
+    this(read.state().made());
+    packed = read.state();
+    summary = read.summary();
+    onDisk = read.keys();
   }
 
   /** The type under which the journal has all actors. */
@@ -81,22 +56,36 @@ public final class StoredActor {
     return ActorObject.STORED;
   }
 
-  public Made made() {
-    return made;
+  /** The record of an actor's creation. */
+  static Made made(String name, long incarnation) {
+    return new Made(name, incarnation, ActorObject.STORED.name(), ActorTable.NO_OPTIONS);
   }
 
-  /** Has the next record applied to the actor's runtime. */
-  public void replay(Consumer<ObjectRuntime> record) {
-    synchronized (replay) {
-      record.accept(unpacked());
-    }
+  String name() {
+    return made.object();
   }
 
-  private ObjectRuntime unpacked() {
-    if (runtime == null) {
-      if (replay.unpacked.size() >= shareOf(MOST_UNPACKED, replay.layout.get())) {
-        replay.unpacked.poll().pack();
-      }
+  long incarnation() {
+    return made.incarnation();
+  }
+
+  Captured packed() {
+    return packed;
+  }
+
+  Summary summary() {
+    return summary;
+  }
+
+  List<MessageSent> outbox() {
+    return outbox;
+  }
+
+  /** Applies its next record. It has a runtime from now on, unless it is broken. */
+  void replay(StoredRecord record) {
+    if (whyBroken != null) {
+      return;
+    } else if (runtime == null) {
       object = new ActorObject();
       runtime = new ObjectVerticle(made.object(), made.incarnation(), ActorObject.STORED, ActorTable.NO_OPTIONS, object,
           true, NO_HOST).runtime();
@@ -104,58 +93,45 @@ public final class StoredActor {
         unpack(packed, runtime);
       }
       packed = null;
-      replay.unpacked.add(this);
     }
-    return runtime;
-  }
-
-  /** A broken actor keeps its runtime, which knows why. */
-  private void pack() {
-    if (runtime != null && runtime.whyEnded() == null) {
-      capture();
+    if (record instanceof StoredRecord.Kept kept) {
+      runtime.replay(kept);
+    } else if (record instanceof StoredRecord.KeptFacts more) {
+      runtime.replay(more.facts());
+    } else if (record instanceof StoredRecord.Turn turn) {
+      runtime.replay(turn);
     }
   }
 
-  /**
-   * Packs the actor: only so does it forget the sessions that have ended.
-   *
-   * @throws HoldfastException if its facts could not be applied
-   */
-  public Captured capture() {
-    synchronized (replay) {
-      if (packed == null) {
-        packed = pack(made, unpacked().capture());
-        summary = object.summary();
-        outbox = List.copyOf(object.data().outbox());
-        runtime = null;
-        object = null;
-      }
-      packed = withSessions(packed, replay.lives);
-      return packed;
+  /** Ends its runtime. @param lives as for {@link #withSessions} */
+  void pack(BiPredicate<String, Long> lives) {
+    if (runtime != null) {
+      whyBroken = runtime.whyEnded();
+      packed = whyBroken != null ? Captured.asItWasKept(made) : withSessions(pack(made, runtime.capture()), lives);
+      summary = whyBroken != null ? OF_BROKEN : object.summary();
+      outbox = whyBroken != null ? List.of() : List.copyOf(object.data().outbox());
+      runtime = null;
+      object = null;
     }
   }
 
-  /** The numbers of its messages that are not delivered. Throws as {@link #capture}. */
-  public List<Long> messages() {
-    synchronized (replay) {
-      capture();
-      return outbox.stream().map(MessageSent::number).toList();
-    }
+  /** The packed actor, which forgets the sessions that have ended. */
+  Captured forget(BiPredicate<String, Long> lives) {
+    packed = withSessions(packed, lives);
+    return packed;
   }
 
-  /** Gives the actor to its cell. @return its messages that are not delivered */
-  List<MessageSent> moveTo(ActorCell cell) {
-    synchronized (replay) {
-      if (packed == null) {
-        unpacked();
-        pack();
-      }
-      cell.isStored = true;
-      cell.idle = packed != null ? packed : Captured.asItWasKept(made);
-      // a broken one is listed, too
-      cell.count(packed != null ? summary : new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE));
-      return packed != null ? outbox : List.of();
+  /** @throws HoldfastException if its facts could not be applied */
+  Captured requireWhole() {
+    if (whyBroken != null) {
+      throw whyBroken;
     }
+    return packed;
+  }
+
+  /** Whether the packed actor may go to disk: a new leader need not do anything about it at once. */
+  boolean mayLeave() {
+    return whyBroken == null && summary.bytes() > 0 && outbox.isEmpty() && !mayReferToAnonymous(packed);
   }
 
   // ---------------------------------------------------------------- the packed form

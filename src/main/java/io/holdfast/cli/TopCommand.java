@@ -165,8 +165,8 @@ final class TopCommand implements CliCommand {
   }
 
   private static void printActors(PrintStream out, Overview overview) {
-    TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "WAITING", "LONGEST WAIT", "FAILED");
-    overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.waiting(),
+    TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "ON DISK", "WAITING", "LONGEST WAIT", "FAILED");
+    overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
         use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), use.failed()));
     types.print(out);
     Predicate<Event> isNew = event -> overview.stuck().stream().noneMatch(one -> one.text().endsWith(event.text()));

@@ -754,7 +754,7 @@ public final class Host implements Shareable {
       router.close();
       return address.close();
     }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
-        .compose(ended -> directory.close())
+        .compose(ended -> directory.close()).eventually(partitions::close)
         .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
   }
 }

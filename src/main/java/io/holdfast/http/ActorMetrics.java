@@ -35,6 +35,7 @@ final class ActorMetrics {
         gauge(type, "holdfast.actors", "Actors that have a state, a reminder or a message to deliver",
             ActorUse::actors),
         gauge(type, "holdfast.actors.loaded", "Actors that are in use", ActorUse::loaded),
+        gauge(type, "holdfast.actors.on.disk", "Idle actors that take no memory", ActorUse::onDisk),
         gauge(type, "holdfast.actor.messages.waiting", "Messages that actors have sent and that are not delivered",
             ActorUse::waiting),
         gauge(type, "holdfast.actor.oldest.wait.seconds", "How long the oldest message or late reminder has waited",

@@ -13,13 +13,14 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param actors how many have a state, a reminder or a message to deliver
  * @param loaded how many are in use now; the others take only the bytes of their data
+ * @param onDisk how many of the others take no memory, because they are on disk
  * @param waiting how many messages they have sent that are not delivered yet
  * @param delay the message or reminder that has waited longest; empty if none waits
  * @param failed how many messages and reminders were refused since this host leads, and no actor handled that
  * @param lastFailure the latest of those
  */
-public record ActorUse(String type, long actors, long loaded, long waiting, Optional<Overview.Event> delay, long failed,
-    Optional<Overview.Event> lastFailure) {
+public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
+    Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure) {
   /** Adds up what several partitions say of the same types. The result is sorted by type. */
   @ApiStatus.Internal
   public static List<ActorUse> merge(Stream<ActorUse> all) {
@@ -29,8 +30,8 @@ public record ActorUse(String type, long actors, long loaded, long waiting, Opti
 
   private ActorUse plus(ActorUse other) {
     Comparator<Overview.Event> byAge = Comparator.comparingLong(Overview.Event::agoMs);
-    return new ActorUse(type, actors + other.actors, loaded + other.loaded, waiting + other.waiting,
-        Stream.concat(delay.stream(), other.delay.stream()).max(byAge), failed + other.failed,
-        Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge));
+    return new ActorUse(type, actors + other.actors, loaded + other.loaded, onDisk + other.onDisk,
+        waiting + other.waiting, Stream.concat(delay.stream(), other.delay.stream()).max(byAge),
+        failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge));
   }
 }

@@ -27,20 +27,24 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Actors send numbered messages to each other while the journal lags, targets are unavailable, refuse and delete
@@ -180,22 +184,24 @@ class MessageCrashTest {
   private final List<StoredRecord> log = new ArrayList<>();
   private final AtomicLong numbers = new AtomicLong();
   private final ActorClasses classes = new ActorClasses();
+  private final SlowDisk slow = new SlowDisk();
+  private ActorDisk disk = ActorDisk.NONE;
   private Life life;
 
   private void start() {
-    StoredActor.Replay replay = new StoredActor.Replay((session, latest) -> true, () -> PartitionLayout.UNDIVIDED);
-    Map<Long, StoredActor> actors = new LinkedHashMap<>();
+    if (life != null && disk.exists()) { // or its file would stay open
+      life.table.close(new Unavailable("the host has crashed"));
+    }
+    ReplayedActors actors = new ReplayedActors(disk);
     for (StoredRecord record : log) {
-      if (record instanceof Made made) {
-        actors.put(made.incarnation(), replay.add(made));
-      } else if (record instanceof StoredRecord.Turn turn) {
-        actors.get(turn.incarnation()).replay(runtime -> runtime.replay(turn));
+      if (record instanceof Made || record instanceof StoredRecord.Turn) {
+        actors.replay(record);
       } else {
         actors.remove(record.incarnation());
       }
     }
     Life next = new Life(log, numbers);
-    next.loop.run(() -> next.table = new ActorTable(next.host, classes, List.of(next.loop), actors.values()));
+    next.loop.run(() -> next.table = new ActorTable(next.host, classes, List.of(next.loop), actors));
     life = next;
   }
 
@@ -211,6 +217,7 @@ class MessageCrashTest {
   private void settle() {
     for (int i = 0; i < 400; i++) {
       life.keep(Integer.MAX_VALUE);
+      slow.finish();
       life.loop.advance(Duration.ofMillis(500));
     }
     assertThat(life.table.use()).allMatch(use -> use.waiting() == 0);
@@ -236,12 +243,27 @@ class MessageCrashTest {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+  void alsoIfEachIdleActorGoesToASlowDiskThatSometimesFails(int seed, @TempDir Path directory) {
+    disk = slow.in(directory);
+    eachMessageIsTakenOrRefusedOnceAndInOrder(seed);
+    assertThat(life.table.use()).anyMatch(use -> use.onDisk() > 0);
+    life.table.close(new Unavailable("the test is over"));
+    slow.finish();
+  }
+
+  @ParameterizedTest
   @MethodSource("seeds")
   void eachMessageIsTakenOrRefusedOnceAndInOrder(int seed) {
     Random random = Seeds.random(seed);
     classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(random)).read());
     start();
     for (int step = 0; step < 300; step++) {
+      if (disk.exists()) {
+        slow.isFull = random.nextInt(30) == 0;
+        slow.work(random.nextInt(4));
+        slow.isFull = false;
+      }
       int luck = random.nextInt(40);
       if (luck == 0) {
         start();
@@ -259,7 +281,9 @@ class MessageCrashTest {
     assertThat(taken).isNotEmpty();
     for (int number = 0; number < SENDERS; number++) {
       String sender = "sender/" + number;
-      SenderActor.State state = sender(number).all().result();
+      Future<SenderActor.State> all = sender(number).all();
+      slow.finish();
+      SenderActor.State state = all.result();
       state.sent().forEach((target, sent) -> assertThat(taken.getOrDefault(sender + " target/" + target, List.of()))
           .as("what target %s has taken of %s", target, sender).isEqualTo(IntStream.rangeClosed(1, sent)
               .filter(one -> !state.refused().contains("target/" + target + " " + one)).boxed().toList()));
@@ -269,12 +293,16 @@ class MessageCrashTest {
 
   @Test
   void aFollowerForgetsEndedSessionsWithItsSnapshot() {
-    StoredActor copy = new StoredActor.Replay((session, latest) -> false, () -> PartitionLayout.UNDIVIDED)
-        .add(new Made("sender/0", 1, StoredActor.type().name(), ActorTable.NO_OPTIONS));
-    copy.replay(runtime -> runtime.replay(new StoredRecord.Turn(1, 1, List.of(),
-        List.of(new JournalRecord.Progress("ended", 1, null)), List.of())));
-    assertThat(copy.capture().sessions()).isEmpty();
-    copy.replay(runtime -> assertThat(runtime.capture().sessions()).isEmpty());
+    Set<String> sessions = new HashSet<>(Set.of("ended"));
+    ReplayedActors copy = new ReplayedActors((session, latest) -> sessions.contains(session),
+        () -> PartitionLayout.UNDIVIDED, ActorDisk.NONE, Map.of());
+    copy.replay(StoredActor.made("sender/0", 1));
+    copy.replay(new StoredRecord.Turn(1, 1, List.of(), List.of(new JournalRecord.Progress("ended", 1, null)),
+        List.of()));
+    assertThat(copy.capture().next().result().orElseThrow().sessions()).hasSize(1);
+    sessions.clear();
+    assertThat(copy.capture().next().result().orElseThrow().sessions()).isEmpty();
+    assertThat(copy.handOver()).allMatch(actor -> actor.packed().sessions().isEmpty());
   }
 
   @Test
@@ -297,10 +325,10 @@ class MessageCrashTest {
     classes.add(this, Actors.of(SenderActor.class).read());
     start();
     sender(0).go("0", 1);
-    assertThat(life.table.from("", true)).hasNext();
+    assertThat(life.table.inHeapFrom("", true)).hasNext();
     life.table.close(new Unavailable("another host leads"));
     life.table.uncount();
-    assertThat(life.table.from("", true)).isExhausted();
+    assertThat(life.table.inHeapFrom("", true)).isExhausted();
   }
 
   @Test

@@ -67,9 +67,9 @@ class ActorViewsTest {
     makeStock(500);
     List<String> shown = topWith("ACTOR TYPE");
     assertThat(shown).hasSize(7).contains("Nothing is stuck.");
-    assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  WAITING  LONGEST WAIT  FAILED");
-    assertThat(shown.get(5)).matches("stock +500 +\\d+ +0 +- +0");
-    assertThat(shown.get(6)).matches("cart +0 +0 +0 +- +0");
+    assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  ON DISK  WAITING  LONGEST WAIT  FAILED");
+    assertThat(shown.get(5)).matches("stock +500 +\\d+ +0 +0 +- +0");
+    assertThat(shown.get(6)).matches("cart +0 +0 +0 +0 +- +0");
   }
 
   @Test
@@ -79,7 +79,7 @@ class ActorViewsTest {
     List<String> shown = topWith("ACTORS WAIT");
     assertThat(shown).filteredOn(line -> line.contains("cart/42")).singleElement().asString()
         .matches("ACTORS WAIT for \\d+ s: A message of 'cart/42' waits for audit.put.*");
-    assertThat(shown).anyMatch(line -> line.matches("cart +1 +[01] +[23] +\\d+ s +0"));
+    assertThat(shown).anyMatch(line -> line.matches("cart +1 +[01] +0 +[23] +\\d+ s +0"));
   }
 
   @Test
@@ -87,7 +87,7 @@ class ActorViewsTest {
     await(objects.actor(Cart.class, "42").tell("no\u202ewhere", "put", Value.of(1), 1));
     List<String> shown = topWith("ACTORS FAILED");
     assertThat(shown.get(2)).matches("ACTORS FAILED \\d+ s ago: .*'cart/42' has called no\\?where.put, which failed.*");
-    assertThat(shown).anyMatch(line -> line.matches("cart +[01] +[01] +[01] +(-|\\d+ s) +1"));
+    assertThat(shown).anyMatch(line -> line.matches("cart +[01] +[01] +0 +[01] +(-|\\d+ s) +1"));
     assertThat(String.join("", shown)).doesNotContainPattern("[\\p{Cc}\\p{Cf}]");
   }
 

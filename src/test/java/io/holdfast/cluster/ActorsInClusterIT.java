@@ -45,7 +45,7 @@ class ActorsInClusterIT {
     SourceCode.compile(classes, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
     ShopExample.compile(classes, "Employee", ShopExample.block("class Employee"));
     Path settings = Files.writeString(directory.resolve("settings.json"),
-        "{\"journal\": {\"snapshotBytes\": 1048576}}");
+        "{\"journal\": {\"snapshotBytes\": 1048576, \"spillBytes\": 1}}"); // idle actors go to disk at once
     cluster = new ClusterOfHosts(directory);
     cluster.add(3, "--expect", "3", "--config", settings.toString(), "--classpath", classes.toString(), "--actors",
         "shop.CartActor,shop.StockActor", "--declare", "abandoned=queue", "--deploy", "ann=shop.Employee", "--deploy",

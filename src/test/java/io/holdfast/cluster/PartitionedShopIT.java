@@ -52,7 +52,8 @@ class PartitionedShopIT {
     cluster = new ClusterOfHosts(directory);
     Path classes = directory.resolve("classes");
     ShopExample.compile(classes);
-    Path settings = Files.writeString(directory.resolve("settings.json"), "{\"cluster\": {\"replaceAfterMs\": 5000}}");
+    Path settings = Files.writeString(directory.resolve("settings.json"), // idle actors go to disk at once
+        "{\"cluster\": {\"replaceAfterMs\": 5000}, \"journal\": {\"spillBytes\": 1}}");
     String[] arguments = {"--expect", "3", "--partitions", String.valueOf(PARTITIONS), "--config", settings.toString(),
         "--classpath", classes.toString(), "--actors", "shop.CartActor,shop.StockActor",
         "--declare", "abandoned=queue"};

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** Actors have metrics by type, and none by name. */
 class ActorMetricsTest extends HttpHost {
-  private static final ActorUse CARTS = new ActorUse("cart", 1_000_000, 7, 3, Optional.of(new Event(2_500, "full")), 2,
+  private static final ActorUse CARTS = new ActorUse("cart", 1_000_000, 7, 900_000, 3,
+      Optional.of(new Event(2_500, "full")), 2,
       Optional.empty());
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -38,10 +39,11 @@ class ActorMetricsTest extends HttpHost {
   }
 
   @Test
-  void eachTypeHasFiveSeriesAndTheGuideListsThem() throws IOException {
+  void eachTypeHasSixSeriesAndTheGuideListsThem() throws IOException {
     metrics.update(List.of(CARTS));
     List<String> series = registry.scrape().lines().filter(line -> !line.startsWith("#")).toList();
     assertThat(series).containsExactlyInAnyOrder("holdfast_actors{type=\"cart\"} 1000000.0",
+        "holdfast_actors_on_disk{type=\"cart\"} 900000.0",
         "holdfast_actors_loaded{type=\"cart\"} 7.0", "holdfast_actor_messages_waiting{type=\"cart\"} 3.0",
         "holdfast_actor_oldest_wait_seconds{type=\"cart\"} 2.5",
         "holdfast_actor_messages_failed_total{type=\"cart\"} 2.0");

@@ -34,6 +34,8 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.ValueJson;
+import io.netty.util.collection.LongObjectHashMap;
+import io.netty.util.collection.LongObjectMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +64,7 @@ public final class JournalImport {
   private final ExportReader in;
   private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
   private final Set<String> sessions = new HashSet<>();
-  private final Set<Long> incarnations = new HashSet<>();
+  private final LongObjectMap<Boolean> incarnations = new LongObjectHashMap<>(16, 0.8f); // there may be millions
   private HeaderLine header;
   private PartitionLayout layout;
   private JournalBuilder out;
@@ -253,7 +255,7 @@ public final class JournalImport {
       throw in.bad("objects must be unique and sorted by name, but '" + made.object() + "' follows '"
           + object.made().object() + "'");
     } else if (made.incarnation() < 1 || made.incarnation() > header.numbers()
-        || !incarnations.add(made.incarnation())) {
+        || incarnations.put(made.incarnation(), Boolean.TRUE) != null) {
       throw in.bad("'incarnation' must be unique, and 1 to 'numbers' of the first line, " + header.numbers());
     } else if (!schema.containsKey(made.type())) {
       throw in.bad("no type is called '" + made.type() + "'; name its class (--classpath, --deploy), or add its line "

@@ -213,7 +213,8 @@ final class Division {
     }
     String prefix = type + "/";
     layouts.decide(name -> name.startsWith(prefix));
-    boolean isInUse = namesFrom(prefix).findAny().isPresent() || hasActors(prefix);
+    boolean isInUse = namesFrom(prefix).findAny().isPresent() || local.actors().tableOf(0).filter(table ->
+        table.hasActorsOf(type)).isPresent() || hasActors(prefix);
     loadedSinceMs.remove(prefix);
     if (isInUse) {
       logger.warn("the actors of the type {} stay in partition 0, which has names that begin with {} already; to "
@@ -228,8 +229,8 @@ final class Division {
    */
   private boolean hasActors(String prefix) {
     boolean areLoaded = false;
-    Iterator<Map.Entry<String, Made>> actors = local.actors().tableOf(0).map(table -> table.from(prefix, true))
-        .orElse(Collections.emptyIterator());
+    Iterator<Map.Entry<String, Made>> actors = local.actors().tableOf(0)
+        .map(table -> table.inHeapFrom(prefix, true)).orElse(Collections.emptyIterator());
     for (Map.Entry<String, Made> actor; actors.hasNext() && (actor = actors.next()).getKey().startsWith(prefix);) {
       if (actor.getValue() != null) {
         return true;

@@ -3,7 +3,7 @@ package io.holdfast.host.objects;
 import io.holdfast.actor.ActorClasses;
 import io.holdfast.actor.ActorHost;
 import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.StoredActor;
+import io.holdfast.actor.ReplayedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -76,11 +77,11 @@ public final class HostedActors {
 
   // ---------------------------------------------------------------- this host leads, or no longer does
 
-  synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, Collection<StoredActor> stored) {
+  synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
     tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
   }
 
-  /** Another host leads. Looks at every actor. */
+  /** Another host leads. */
   synchronized Future<?> disown(int partition, HoldfastException reason) {
     ActorTable before = tables.remove(partition);
     if (before == null) {
@@ -257,8 +258,8 @@ public final class HostedActors {
     }
 
     @Override
-    public List<QuotaAccount> quotasOf(String name) {
-      return objects.quotasOf(name);
+    public Map<QuotaAccount, Predicate<String>> quotas() {
+      return objects.accounts().byName();
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.holdfast.model.Names;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.value.DictValue;
@@ -94,10 +93,6 @@ public final class LocalObjects {
   }
 
   /** The quotas for an object that no user has created. */
-  List<QuotaAccount> quotasOf(String name) {
-    return quotas.of(name, null);
-  }
-
   Quotas accounts() {
     return quotas;
   }

@@ -1,9 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.objects.RestoredObject.OfActor;
 import io.holdfast.host.session.LoggedSessions;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.BadJournal;
@@ -19,8 +17,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +61,7 @@ public final class Partition implements Replica {
   }
 
   private ReplayedState empty() {
-    return new ReplayedState(types, services, standIns, firstLayout);
+    return new ReplayedState(types, services, standIns, firstLayout, objects.accounts().byName());
   }
 
   ObjectServices services() {
@@ -100,7 +96,7 @@ public final class Partition implements Replica {
   @Override
   public long objects() {
     ReplayedState now = replayed;
-    return now == null ? 0 : now.objects().size();
+    return now == null ? 0 : now.objects().size() + now.actors().size();
   }
 
   @Override
@@ -123,19 +119,8 @@ public final class Partition implements Replica {
     replayed = null;
     objects.accounts().lead(index);
     sessions.serve(state.sessions());
-    Map<String, RestoredObject> latest = new HashMap<>();
-    // If there are two objects of one name, the end of the earlier one is missing. The later one is the object.
-    state.objects().forEach(object -> latest.merge(object.made().object(), object,
-        (one, other) -> one.made().incarnation() > other.made().incarnation() ? one : other));
-    List<StoredActor> stored = new ArrayList<>();
-    for (RestoredObject object : latest.values()) {
-      if (object instanceof OfActor one) {
-        stored.add(one.actor());
-      } else {
-        objects.restore(object, index);
-      }
-    }
-    actors.own(index, services, stored);
+    state.latest().values().forEach(object -> objects.restore(object, index));
+    actors.own(index, services, state.actors());
     objects.serve();
     sessions.restoring(objects.wakeAll());
     events.elected(services.time().nowMs() - beganMs);
@@ -176,7 +161,14 @@ public final class Partition implements Replica {
       services.unfit().forget(name -> objects.partitionOf(name) == index);
       sessions.disown();
     }
+    close();
     replayed = empty();
+  }
+
+  /** Deletes what a follower has on disk beside the log. */
+  Future<Void> close() {
+    ReplayedState now = replayed;
+    return now == null ? Future.succeededFuture() : now.close();
   }
 
   /** Loads the dormant objects of a class that was registered now. */
@@ -211,7 +203,8 @@ public final class Partition implements Replica {
   public synchronized Capture capture() {
     if (replayed != null) { // nothing is replayed meanwhile
       Iterator<RestoredObject> all = replayed.objects().iterator();
-      return () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().capture()) : Optional.empty());
+      Capture ofActors = replayed.actors().capture();
+      return () -> all.hasNext() ? Future.succeededFuture(Optional.of(all.next().capture())) : ofActors.next();
     }
     Iterator<LocalObject> entries = objects.lasting(index);
     Capture ofActors = actors.tableOf(index).orElseThrow().capture();

@@ -9,6 +9,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
+import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,11 @@ public final class Partitions {
   /** Its log was closed. */
   public void remove(int index) {
     Optional.ofNullable(copies.remove(index)).ifPresent(Partition::begin);
+  }
+
+  /** The host stops, and all logs are closed. */
+  public Future<?> close() {
+    return Future.join(copies.values().stream().map(Partition::close).toList());
   }
 
   /** Loads the dormant objects of a class that was registered now. */

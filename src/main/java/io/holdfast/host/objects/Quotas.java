@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The quotas of a host, and which objects count for them. Thread-safe. */
 final class Quotas {
@@ -54,6 +55,13 @@ final class Quotas {
   synchronized List<QuotaAccount> of(String name, String creator) {
     return accounts.isEmpty() ? List.of() : accounts.entrySet().stream()
         .filter(each -> each.getKey().covers(name, creator)).map(Map.Entry::getValue).toList();
+  }
+
+  /** The accounts, and which names each covers among objects that no user has created. */
+  synchronized Map<QuotaAccount, Predicate<String>> byName() {
+    Map<QuotaAccount, Predicate<String>> all = new LinkedHashMap<>();
+    accounts.forEach((quota, account) -> all.put(account, name -> quota.covers(name, null)));
+    return all;
   }
 
   /** Counts a new object, if there is room for it. @return why there is none; else null */

@@ -1,10 +1,11 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.ActorDisk;
+import io.holdfast.actor.ReplayedActors;
 import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
-import io.holdfast.host.objects.RestoredObject.OfActor;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.FactCodec;
@@ -24,6 +25,8 @@ import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
+import io.holdfast.object.QuotaAccount;
+import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,7 +48,7 @@ public final class ReplayedState {
   private final StandIns standIns;
   private final SessionRegistry sessions = new SessionRegistry();
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
-  private final StoredActor.Replay restoredActors = new StoredActor.Replay(sessions::mayRepeat, this::layout);
+  private final ReplayedActors actors;
   private final AtomicLong facts = new AtomicLong();
   private volatile PartitionLayout layout;
 
@@ -53,7 +56,10 @@ public final class ReplayedState {
    * @param standIns null if the objects will not be called
    * @param layout holds until the log has one
    */
-  ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout) {
+  ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout,
+      Map<QuotaAccount, Predicate<String>> quotas) {
+    actors = new ReplayedActors(sessions::mayRepeat, this::layout,
+        services.journal().scratch().map(ActorDisk::of).orElse(ActorDisk.NONE), quotas);
     this.layout = layout;
     this.types = types;
     this.services = services;
@@ -62,7 +68,17 @@ public final class ReplayedState {
 
   /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
   public static ReplayedState withoutHost(Collection<ObjectType> types) {
-    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null, PartitionLayout.UNDIVIDED);
+    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null, PartitionLayout.UNDIVIDED,
+        Map.of());
+  }
+
+  /** Deletes what it has on disk. */
+  public Future<Void> close() {
+    return actors.close();
+  }
+
+  ReplayedActors actors() {
+    return actors;
   }
 
   public KnownTypes types() {
@@ -77,6 +93,7 @@ public final class ReplayedState {
     return layout;
   }
 
+  /** Those that are no actors. */
   Collection<RestoredObject> objects() {
     return restored.values();
   }
@@ -90,7 +107,7 @@ public final class ReplayedState {
       facts.addAndGet(turn.facts().size());
       sessions.progress(turn.sessions());
       if (turn.facts().stream().anyMatch(FactCodec::isEnd)) { // also for an object that cannot be loaded
-        restored.remove(turn.incarnation());
+        remove(turn.incarnation());
       } else {
         replay(turn.incarnation(), turn);
       }
@@ -98,13 +115,15 @@ public final class ReplayedState {
       restore(made);
     } else if (record instanceof Kept kept) {
       sessions.progress(kept.sessions());
-      restore(kept.made());
+      if (!isActor(kept.made())) {
+        restore(kept.made());
+      }
       replay(kept.made().incarnation(), kept);
     } else if (record instanceof KeptFacts more) {
       facts.addAndGet(more.facts().size());
       replay(more.incarnation(), more);
     } else if (record instanceof Dropped dropped) {
-      restored.remove(dropped.incarnation());
+      remove(dropped.incarnation());
       if (dropped.caller() != null) {
         sessions.dropped(dropped.caller(), sessions.floor(dropped.caller().session()));
         if (layout.isDivided()) { // this may be all that the partition knows of the session
@@ -126,15 +145,39 @@ public final class ReplayedState {
 
   private void replay(long incarnation, StoredRecord record) {
     RestoredObject object = restored.get(incarnation);
-    if (object != null) { // else it was dropped while the snapshot was made, and its end follows
+    if (object != null) {
       object.replay(record);
+    } else if (!(record instanceof Kept kept) || isActor(kept.made())) {
+      actors.replay(record); // or it was dropped while the snapshot was made, and its end follows
     }
+  }
+
+  private void remove(long incarnation) {
+    if (restored.remove(incarnation) == null) {
+      actors.remove(incarnation);
+    }
+  }
+
+  private static boolean isActor(Made made) {
+    return made.type().equals(StoredActor.type().name());
+  }
+
+  /** If there are two objects of one name, the end of the earlier one is missing. The later one is the object. */
+  Map<String, RestoredObject> latest() {
+    Map<String, RestoredObject> latest = new HashMap<>();
+    restored.values().forEach(object -> latest.merge(object.made().object(), object,
+        (one, other) -> one.made().incarnation() > other.made().incarnation() ? one : other));
+    Map<String, Long> incarnations = new HashMap<>();
+    latest.forEach((name, object) -> incarnations.put(name, object.made().incarnation()));
+    actors.keepLatest(incarnations);
+    latest.keySet().retainAll(incarnations.keySet());
+    return latest;
   }
 
   /** Ignores an object that was already restored from a snapshot. */
   private void restore(Made made) {
-    if (made.type().equals(StoredActor.type().name())) {
-      restored.computeIfAbsent(made.incarnation(), first -> new OfActor(restoredActors.add(made)));
+    if (isActor(made)) {
+      actors.replay(made);
     } else if (standIns != null || !StandIns.needsWorkers(made)) {
       restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
     }
@@ -165,33 +208,31 @@ public final class ReplayedState {
         true, services);
   }
 
-  /**
-   * The messages of these actors that are not delivered: their senders, by their numbers.
-   *
-   * @throws Broken as {@link #give}
-   */
+  /** The messages of these actors that are not delivered: their senders, by their numbers. */
   public Map<Long, String> senders(Predicate<String> names) {
     Map<Long, String> senders = new HashMap<>();
-    for (RestoredObject object : restored.values()) {
-      if (object instanceof OfActor one && names.test(one.made().object())) {
-        one.actor().messages().forEach(number -> senders.put(number, one.made().object()));
-      }
-    }
+    actors.messages(senders::put);
+    senders.values().removeIf(names.negate());
     return senders;
   }
 
   /**
-   * Passes on the restored objects, sorted by name, and forgets each of them.
+   * Passes on the restored objects, sorted by name, and forgets each that is no actor.
    *
    * @throws Broken naming the object whose facts do not give its state
    */
   public void give(Predicate<String> names, Consumer<Captured> taker) {
-    Map<String, Long> byName = new TreeMap<>();
-    restored.forEach((incarnation, object) -> byName.put(object.made().object(), incarnation));
-    byName.forEach((name, incarnation) -> {
-      if (names.test(name)) {
-        taker.accept(restored.remove(incarnation).capture());
+    TreeMap<String, RestoredObject> byName = new TreeMap<>(latest());
+    byName.keySet().removeIf(names.negate());
+    restored.clear();
+    actors.inOrder(names, actor -> {
+      while (!byName.isEmpty() && byName.firstKey().compareTo(actor.made().object()) < 0) {
+        taker.accept(byName.pollFirstEntry().getValue().capture());
       }
+      taker.accept(actor);
     });
+    while (!byName.isEmpty()) {
+      taker.accept(byName.pollFirstEntry().getValue().capture());
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.StoredActor;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.StoredRecord;
@@ -11,7 +10,7 @@ import io.holdfast.journal.snapshot.StoredObject;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;
 
-/** An object that a journal brings back. */
+/** An object that a journal brings back, and that is no actor. */
 sealed interface RestoredObject {
   Made made();
 
@@ -27,24 +26,6 @@ sealed interface RestoredObject {
       object.replay(more.facts());
     } else if (record instanceof Turn turn) {
       object.replay(turn);
-    }
-  }
-
-  /** An actor. It needs no class until it is called. */
-  record OfActor(StoredActor actor) implements RestoredObject {
-    @Override
-    public Made made() {
-      return actor.made();
-    }
-
-    @Override
-    public void replay(StoredRecord record) {
-      actor.replay(object -> RestoredObject.replay(record, object));
-    }
-
-    @Override
-    public Captured capture() {
-      return actor.capture();
     }
   }
 

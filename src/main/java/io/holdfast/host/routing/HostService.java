@@ -399,7 +399,7 @@ public final class HostService implements HostOperations {
   public Future<Page> list(String prefix, String type, String after, int limit) {
     requireLimit(limit);
     Listing.Query query = new Listing.Query(prefix, type, after, limit);
-    return alone ? Future.succeededFuture(listing.here(query).page())
+    return alone ? listing.here(query).map(Listing.Part::page)
         : listing.everywhere(query, deadlineMs, node -> ask(node, "list", prefix, type, after, limit));
   }
 

@@ -33,6 +33,8 @@ final class Listing {
   private static final String LIST = "objects.list";
   /** Names looked at for one page: a filter that nothing passes must not hold the event loop. */
   private static final int LONGEST_SCAN = 10_000;
+  /** Some actors have nothing and are not listed. */
+  private static final int SPARE_ACTORS = 64;
   /** How long a listing waits for a partition that has no leader. */
   private static final long LONGEST_WAIT_MS = 10_000;
   private static final long RETRY_MS = 100;
@@ -102,31 +104,40 @@ final class Listing {
   }
 
   private Future<Part> durablyHere(Query query) {
-    Part here = here(query);
-    return objects.whenGone().map(here);
+    return here(query).compose(here -> objects.whenGone().map(here));
   }
 
-  Part here(Query query) {
+  Future<Part> here(Query query) {
     Map<Integer, ActorTable> led = new TreeMap<>(); // a table lasts for one term
     boolean isDivided = directory.layout().isDivided();
     IntStream.range(0, directory.layout().count()).forEach(partition -> actors.tableOf(partition)
         .filter(table -> !isDivided || directory.leads(partition)).ifPresent(table -> led.put(partition, table)));
     String from = query.after.compareTo(query.prefix) > 0 ? query.after : query.prefix;
     boolean inclusive = !from.equals(query.after);
-    List<Page> pages = new ArrayList<>();
-    pages.add(page(objects.all().tailMap(from, inclusive).entrySet().iterator(), object ->
+    List<Future<Page>> pages = new ArrayList<>();
+    pages.add(Future.succeededFuture(page(objects.all().tailMap(from, inclusive).entrySet().iterator(), object ->
         Names.isAnonymous(object.name) || isDivided && object.lasts && !led.containsKey(object.partition) ? null
-            : object.shown(), query));
-    led.values().forEach(table -> pages.add(page(table.from(from, inclusive), actor -> actor, query)));
-    return new Part(merge(pages, query.limit), led.keySet().stream().filter(partition -> directory.leads(partition)
-        && actors.tableOf(partition).orElse(null) == led.get(partition)).toList());
+            : object.shown(), query, LONGEST_SCAN)));
+    String ofType = query.type.isEmpty() ? "" : query.type + "/"; // no other actors need be read
+    boolean skips = ofType.compareTo(from) > 0;
+    int most = query.limit + SPARE_ACTORS;
+    if (ofType.startsWith(query.prefix) || query.prefix.startsWith(ofType)) {
+      Query ofActors = new Query(ofType.length() > query.prefix.length() ? ofType : query.prefix, query.type,
+          query.after, query.limit);
+      led.values().forEach(table -> pages.add(table.from(skips ? ofType : from, skips || inclusive, most)
+          .map(names -> page(names, actor -> actor, ofActors, most))));
+    }
+    return Future.all(pages).map(all -> new Part(merge(all.list(), query.limit), led.keySet().stream()
+        .filter(partition -> directory.leads(partition)
+            && actors.tableOf(partition).orElse(null) == led.get(partition)).toList()));
   }
 
   /** @param shown gives null for what is not listed */
-  private <T> Page page(Iterator<Map.Entry<String, T>> names, Function<T, JournalRecord.Made> shown, Query query) {
+  private <T> Page page(Iterator<Map.Entry<String, T>> names, Function<T, JournalRecord.Made> shown, Query query,
+      int longestScan) {
     List<Listed> listed = new ArrayList<>();
     String last = query.after;
-    int left = LONGEST_SCAN;
+    int left = longestScan;
     while (names.hasNext()) {
       Map.Entry<String, T> one = names.next();
       String name = one.getKey();

@@ -6,10 +6,10 @@ import { duration, number } from './words.js';
 const NOTABLE_MS = 1000; // a younger message is simply on its way
 
 function Note({ label, event: { text } }) {
-  return html`<tr class="remark"><td colspan="5"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
+  return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
 }
 
-function Type({ use: { type, actors, loaded, waiting, delay, failed, last_failure: failure } }) {
+function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed, last_failure: failure } }) {
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
     <tbody>
@@ -17,6 +17,7 @@ function Type({ use: { type, actors, loaded, waiting, delay, failed, last_failur
         <td class="main"><a href=${`#find/${encodeURIComponent(`${type}/`)}`}><${Name} text=${type} /></a></td>
         <td class="number">${number(actors)}</td>
         <td class="number">${number(loaded)}</td>
+        <td class="number">${number(onDisk)}</td>
         <td class="number"><span class=${isLate ? 'alarm' : ''}>${number(waiting)}</span></td>
         <td class="number"><span class=${failed ? 'alarm' : ''}>${number(failed)}</span></td>
       </tr>
@@ -31,7 +32,7 @@ export function Actors({ overview: { actors } }) {
       <header><h2>Actors</h2><span class="soft">by type, with their messages</span></header>
       <table>
         <thead><tr><th>Type</th><th class="number">Actors</th><th class="number">Loaded</th>
-          <th class="number">Waiting</th><th class="number">Failed</th></tr></thead>
+          <th class="number">On disk</th><th class="number">Waiting</th><th class="number">Failed</th></tr></thead>
         ${actors.map(use => html`<${Type} key=${use.type} use=${use} />`)}
       </table>
     </section>`;

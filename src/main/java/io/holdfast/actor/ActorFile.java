@@ -1,0 +1,432 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.IdleActor.Keys;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.h2.mvstore.Cursor;
+import org.h2.mvstore.MVMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The idle actors of one copy of a partition that are not in the heap. The file is scratch: it begins empty with each
+ * replay of the log, is made when it is first needed, and is deleted with the copy. Thread-safe.
+ *
+ * <p>Changes wait in the heap until a {@link #flush} has written all of them, so a failure loses none. What the file
+ * says of an actor counts only while the heap does not have that actor. Methods that read or write block, and throw
+ * {@link UncheckedIOException}; event loops use {@link #soon} and {@link #inBackground}.
+ */
+final class ActorFile {
+  private static final Logger log = LoggerFactory.getLogger(ActorFile.class);
+  private static final HexFormat HEX = HexFormat.of();
+  /** Ends a name in a key. No name has it, and it comes before all that names have. */
+  private static final char END = '\0';
+  private static final int TIME_DIGITS = 16;
+  private static final int PAGE = 256;
+  private static final int PAGE_BYTES = 1 << 20;
+  private static final int CACHE_MEGABYTES = 8;
+
+  /** The next reminder of an actor. @param key where it stands among all */
+  record Due(String key, String name, long atMs, long earliestMs) {
+  }
+
+  /** @param incarnation null if the actor was removed */
+  record Named(String name, Long incarnation) {
+  }
+
+  /** Either may be null. */
+  private record Change(Keys before, IdleActor after) {
+  }
+
+  private final ActorDisk disk;
+  private final IntSupplier partitions;
+  private final List<Change> changes = new ArrayList<>(); // guarded by itself
+  private final Set<Long> removed = ConcurrentHashMap.newKeySet(); // incarnations that the file may still have
+  private final ReadWriteLock opening = new ReentrantReadWriteLock(); // whoever uses the maps has its read lock
+  private final Object flushing = new Object();
+  private Path path; // this and the next: guarded by opening; null until they are needed
+  private ActorMaps maps;
+  private volatile boolean hasChanged; // ever
+  private volatile boolean isUsed;
+  private volatile boolean isClosed;
+  private volatile long highest; // incarnation
+  private volatile long latestEarliestMs = Long.MIN_VALUE;
+  private volatile String trouble;
+
+  /** @param partitions how many files share the host's cache */
+  ActorFile(ActorDisk disk, IntSupplier partitions) {
+    this.disk = disk;
+    this.partitions = partitions;
+  }
+
+  ActorDisk disk() {
+    return disk;
+  }
+
+  /** Whether a flush has succeeded. Until then, all actors are in the heap. */
+  boolean isUsed() {
+    return isUsed;
+  }
+
+  /** Why the latest flush has failed, and what to do; null if it has not. */
+  String trouble() {
+    return trouble;
+  }
+
+  /** No actor in the file has a later {@link ActorData.Summary#earliestMs}. */
+  long latestEarliestMs() {
+    return latestEarliestMs;
+  }
+
+  /** Runs a short read that somebody waits for. Completes on another thread. */
+  <T> Future<T> soon(Supplier<T> task) {
+    return on(disk.reader(), task);
+  }
+
+  /** Completes on another thread. */
+  <T> Future<T> inBackground(Supplier<T> task) {
+    return on(disk.writer(), task);
+  }
+
+  private static <T> Future<T> on(Executor thread, Supplier<T> task) {
+    return Future.future(done -> thread.execute(() -> {
+      T result;
+      try {
+        result = task.get();
+      } catch (RuntimeException | Error e) {
+        done.fail(e);
+        return;
+      }
+      done.complete(result);
+    }));
+  }
+
+  // ---------------------------------------------------------------- writing
+
+  /** Does not block. @param before as it was put last; null if it never was */
+  void put(Keys before, IdleActor actor) {
+    synchronized (changes) {
+      hasChanged = true;
+      changes.add(new Change(before, actor));
+      highest = Math.max(highest, actor.incarnation());
+      latestEarliestMs = Math.max(latestEarliestMs, actor.summary().earliestMs());
+    }
+  }
+
+  /** Does not block. From now on, no read finds the actor. */
+  void remove(Keys actor) {
+    removed.add(actor.incarnation());
+    synchronized (changes) {
+      changes.add(new Change(actor, null));
+    }
+  }
+
+  /** Writes all changes so far. After a failure, the next flush writes them again. */
+  void flush() {
+    synchronized (flushing) {
+      List<Change> batch;
+      synchronized (changes) {
+        batch = List.copyOf(changes);
+      }
+      try {
+        takeRoom(0);
+        with(open -> write(open, batch));
+      } catch (UncheckedIOException e) {
+        failed(e);
+        throw e;
+      }
+      written(batch);
+    }
+  }
+
+  private void takeRoom(long bytes) {
+    try {
+      disk.space().takeRoom(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private void failed(UncheckedIOException e) {
+    boolean isNews = trouble == null && !isClosed;
+    trouble = "idle actors cannot be written to disk (" + e.getMessage() + "); free space in the data directory, or "
+        + "repair its disk. They stay in memory meanwhile";
+    if (isNews) {
+      log.warn(trouble);
+    }
+  }
+
+  private void written(List<Change> batch) {
+    synchronized (changes) {
+      changes.subList(0, batch.size()).clear();
+    }
+    opening.writeLock().lock(); // a read that began earlier may have seen them
+    try {
+      batch.stream().filter(change -> change.after == null)
+          .forEach(change -> removed.remove(change.before.incarnation()));
+    } finally {
+      opening.writeLock().unlock();
+    }
+    isUsed = true;
+    if (trouble != null) {
+      trouble = null;
+      log.info("idle actors are written to disk again");
+    }
+  }
+
+  /** In the order of each map's keys, so that each page is written once. */
+  private Void write(ActorMaps open, List<Change> batch) {
+    Map<Long, IdleActor> actors = new TreeMap<>();
+    Map<String, Long> names = new TreeMap<>();
+    Map<String, Long> reminders = new TreeMap<>();
+    for (Change change : batch) {
+      Keys keys = change.after == null ? change.before : change.after.keys();
+      actors.put(keys.incarnation(), change.after);
+      if (change.before == null || change.after == null) {
+        names.put(nameKey(keys), change.after == null ? null : keys.incarnation());
+      }
+      if (change.before != null && change.before.reminderMs() != ActorData.NEVER) {
+        reminders.put(reminderKey(change.before), null);
+      }
+      if (change.after != null && keys.reminderMs() != ActorData.NEVER) {
+        reminders.put(reminderKey(keys), change.after.summary().earliestMs());
+      }
+    }
+    actors.forEach((key, actor) -> set(open, open.actors, key, actor == null ? null : actor.encode()));
+    names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
+    reminders.forEach((key, earliestMs) -> set(open, open.reminders, key, earliestMs));
+    commit(open);
+    return null;
+  }
+
+  /** @param value null to remove the key */
+  private <K, V> void set(ActorMaps open, MVMap<K, V> map, K key, V value) {
+    if (value == null) {
+      map.remove(key);
+    } else {
+      map.put(key, value);
+    }
+    if (open.shouldCommit()) {
+      commit(open);
+    }
+  }
+
+  private void commit(ActorMaps open) {
+    takeRoom(open.unsavedBytes());
+    open.commit();
+  }
+
+  private static String nameKey(Keys actor) {
+    return actor.name() + END + Long.toString(actor.incarnation(), Character.MAX_RADIX);
+  }
+
+  private static String reminderKey(Keys actor) {
+    return HEX.toHexDigits(actor.reminderMs() ^ Long.MIN_VALUE) + nameKey(actor);
+  }
+
+  /** No flush runs meanwhile. */
+  void whileUnchanged(Runnable task) {
+    synchronized (flushing) {
+      task.run();
+    }
+  }
+
+  // ---------------------------------------------------------------- reading
+
+  /** Null if the file does not have it. */
+  IdleActor find(long incarnation) {
+    return !isUsed || incarnation > highest ? null : read(open -> {
+      byte[] bytes = removed.contains(incarnation) ? null : open.actors.get(incarnation);
+      return bytes == null ? null : IdleActor.decode(bytes);
+    });
+  }
+
+  /** The actors of this name, the latest first. There are several only if the journal lacks the end of one. */
+  List<IdleActor> find(String name) {
+    return !isUsed ? List.of() : read(open -> {
+      TreeMap<Long, IdleActor> found = new TreeMap<>();
+      Cursor<String, Long> keys = open.names.cursor(name + END, name + (char) (END + 1), false);
+      while (keys.hasNext()) {
+        keys.next();
+        if (!removed.contains(keys.getValue())) {
+          found.put(keys.getValue(), IdleActor.decode(open.actors.get(keys.getValue())));
+        }
+      }
+      return List.copyOf(found.descendingMap().values());
+    });
+  }
+
+  /** So many names from this one on, in order; fewer if there are no more. */
+  List<Named> names(String from, boolean inclusive, int most) {
+    return !isUsed ? List.of() : read(open -> {
+      List<Named> found = new ArrayList<>();
+      Cursor<String, Long> keys = open.names.cursor(inclusive ? from : from + (char) (END + 1));
+      while (found.size() < most && keys.hasNext()) {
+        String key = keys.next();
+        found.add(new Named(key.substring(0, key.lastIndexOf(END)),
+            removed.contains(keys.getValue()) ? null : keys.getValue()));
+      }
+      return found;
+    });
+  }
+
+  /** The next reminders after this key, the earliest first; empty if there are no more. */
+  List<Due> reminders(String afterKey) {
+    return !isUsed ? List.of() : read(open -> {
+      List<Due> found = new ArrayList<>();
+      Cursor<String, Long> keys = open.reminders.cursor(afterKey + END);
+      while (found.size() < PAGE && keys.hasNext()) {
+        String key = keys.next();
+        found.add(new Due(key, key.substring(TIME_DIGITS, key.lastIndexOf(END)),
+            HexFormat.fromHexDigitsToLong(key, 0, TIME_DIGITS) ^ Long.MIN_VALUE, keys.getValue()));
+      }
+      return found;
+    });
+  }
+
+  /**
+   * The actors that the file has now, a few at a time, in the order of their incarnations. Some that change meanwhile
+   * come in a later state, and some that come or go are among them.
+   *
+   * @param except incarnations to leave out
+   * @return gives an empty list at the end
+   */
+  Supplier<List<IdleActor>> pages(Set<Long> except) {
+    Set<Long> gone = Set.copyOf(removed);
+    long last = highest;
+    long[] next = {0};
+    return () -> !isUsed || next[0] > last ? List.of() : read(open -> {
+      List<IdleActor> page = new ArrayList<>();
+      Cursor<Long, byte[]> keys = open.actors.cursor(next[0], last, false);
+      for (long bytes = 0; page.size() < PAGE && bytes < PAGE_BYTES && keys.hasNext();) {
+        Long incarnation = keys.next();
+        if (!except.contains(incarnation) && !gone.contains(incarnation)) {
+          page.add(IdleActor.decode(keys.getValue()));
+          bytes += keys.getValue().length;
+        }
+      }
+      next[0] = page.isEmpty() ? last + 1 : page.get(page.size() - 1).incarnation() + 1;
+      return page;
+    });
+  }
+
+  void forEach(Set<Long> except, Consumer<IdleActor> taker) {
+    Supplier<List<IdleActor>> pages = pages(except);
+    for (List<IdleActor> page = pages.get(); !page.isEmpty(); page = pages.get()) {
+      page.forEach(taker);
+    }
+  }
+
+  private <T> T read(Function<ActorMaps, T> task) {
+    Function<ActorMaps, T> pinned = open -> open.read(() -> task.apply(open));
+    try {
+      return with(pinned);
+    } catch (UncheckedIOException first) { // a write that has failed at the same time closes the maps
+      return with(pinned);
+    }
+  }
+
+  // ---------------------------------------------------------------- opening and closing
+
+  /** After any failure, also for want of heap, the maps are opened again as they were committed last. */
+  private <T> T with(Function<ActorMaps, T> task) {
+    ActorMaps open = null;
+    try {
+      open = lockOpen();
+      try {
+        return task.apply(open);
+      } finally {
+        opening.readLock().unlock();
+      }
+    } catch (UncheckedIOException noRoom) {
+      throw noRoom;
+    } catch (IOException | RuntimeException | Error e) {
+      if (open != null) {
+        open.close();
+      }
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      throw new UncheckedIOException(cause.toString(), new IOException(e));
+    }
+  }
+
+  private ActorMaps lockOpen() throws IOException {
+    opening.readLock().lock();
+    if (maps != null && !maps.isClosed()) {
+      return maps;
+    }
+    opening.readLock().unlock();
+    opening.writeLock().lock();
+    try {
+      if (isClosed) {
+        throw new IOException("this copy of the actors was given up");
+      } else if (maps == null || maps.isClosed()) {
+        open();
+      }
+      opening.readLock().lock();
+      return maps;
+    } finally {
+      opening.writeLock().unlock();
+    }
+  }
+
+  private void open() throws IOException {
+    if (maps != null) {
+      maps.close();
+    }
+    if (!isUsed) { // all that it had is still among the changes
+      delete();
+      path = disk.space().newFile();
+    }
+    maps = new ActorMaps(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt()), isUsed ? maps : null);
+  }
+
+  private void delete() throws IOException {
+    if (path != null) {
+      Files.deleteIfExists(path);
+    }
+  }
+
+  /** Deletes the file. Does not block, and never fails. */
+  Future<Void> close() {
+    isClosed = true;
+    return !hasChanged ? Future.succeededFuture() : this.<Void>inBackground(() -> {
+      opening.writeLock().lock();
+      try {
+        if (maps != null) {
+          maps.close();
+        }
+        delete();
+      } catch (IOException e) {
+        log.warn("{} could not be deleted ({}); the next start tries again", path, e.toString());
+      } finally {
+        opening.writeLock().unlock();
+      }
+      synchronized (flushing) {
+        synchronized (changes) {
+          changes.clear();
+        }
+      }
+      return null;
+    }).otherwiseEmpty();
+  }
+}

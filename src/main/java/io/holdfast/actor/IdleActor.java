@@ -1,0 +1,85 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorData.Summary;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** An actor as an {@link ActorFile} has it. No other process reads these bytes, so their form may change freely. */
+record IdleActor(Captured state, Summary summary) {
+  /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
+  private static final int AROUND_ACTOR = 450;
+  private static final int AROUND_PART = 64;
+  private static final int SUMMARY_BYTES = 4 * Long.BYTES;
+
+  /** All that it takes to find the entries of an actor in the file. */
+  record Keys(String name, long incarnation, long reminderMs) {
+  }
+
+  Keys keys() {
+    return new Keys(name(), incarnation(), summary.reminderMs());
+  }
+
+  String name() {
+    return state.made().object();
+  }
+
+  long incarnation() {
+    return state.made().incarnation();
+  }
+
+  /** About how much heap a packed actor takes. */
+  static long weigh(Captured state) {
+    long bytes = AROUND_ACTOR + state.made().object().length() + 2L * AROUND_PART * state.sessions().size();
+    for (Answer answer : state.answers()) {
+      bytes += AROUND_PART + weigh(answer.result());
+    }
+    for (Object fact : state.facts()) {
+      bytes += AROUND_PART + ((byte[]) fact).length;
+    }
+    return bytes;
+  }
+
+  private static long weigh(Value result) {
+    return result == null ? 0 : ValueJson.toBytes(result).length;
+  }
+
+  byte[] encode() {
+    byte[] kept = RecordCodec.encode(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(),
+        state.answers()));
+    int length = SUMMARY_BYTES + 2 * Integer.BYTES + kept.length;
+    for (Object fact : state.facts()) {
+      length += Integer.BYTES + ((byte[]) fact).length;
+    }
+    ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
+        .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putInt(kept.length).put(kept)
+        .putInt(state.facts().length);
+    for (Object fact : state.facts()) {
+      out.putInt(((byte[]) fact).length).put((byte[]) fact);
+    }
+    return out.array();
+  }
+
+  static IdleActor decode(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    Summary summary = new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    byte[] record = next(in);
+    Kept kept = (Kept) RecordCodec.decode(record, 0, record.length);
+    Object[] facts = new Object[in.getInt()];
+    Arrays.setAll(facts, place -> next(in));
+    return new IdleActor(new Captured(StoredActor.made(kept.object(), kept.incarnation()), kept.factNumber(),
+        List.copyOf(kept.sessions()), List.copyOf(kept.latest()), List.copyOf(kept.answers()), facts, null), summary);
+  }
+
+  private static byte[] next(ByteBuffer in) {
+    byte[] bytes = new byte[in.getInt()];
+    in.get(bytes);
+    return bytes;
+  }
+}

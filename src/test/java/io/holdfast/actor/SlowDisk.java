@@ -1,0 +1,56 @@
+package io.holdfast.actor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** A disk to which each idle actor goes at once, and which reads and writes only when the test says so. */
+final class SlowDisk {
+  boolean isFull;
+  private final Queue<Runnable> reads = new ArrayDeque<>();
+  private final Queue<Runnable> writes = new ArrayDeque<>();
+  private int files;
+  private int turn;
+
+  ActorDisk in(Path directory) {
+    return new ActorDisk(new ActorDisk.Space() {
+      @Override
+      public Path newFile() {
+        return directory.resolve("actors-" + files++);
+      }
+
+      @Override
+      public void takeRoom(long bytes) throws IOException {
+        if (isFull) {
+          throw new IOException("the disk is full");
+        }
+      }
+    }, 0, 1, reads::add, writes::add);
+  }
+
+  /** Does so many tasks. Reads and writes overtake each other. */
+  void work(int tasks) {
+    for (int i = 0; i < tasks && !isIdle(); i++) {
+      (reads.isEmpty() || !writes.isEmpty() && turn++ % 3 == 0 ? writes : reads).remove().run();
+    }
+  }
+
+  void finish() {
+    work(Integer.MAX_VALUE);
+  }
+
+  /** The next write fails amid the store: an interrupt closes its file. */
+  void breakNextWrite() {
+    Thread.currentThread().interrupt();
+    try {
+      writes.remove().run();
+    } finally {
+      Thread.interrupted();
+    }
+  }
+
+  boolean isIdle() {
+    return reads.isEmpty() && writes.isEmpty();
+  }
+}
