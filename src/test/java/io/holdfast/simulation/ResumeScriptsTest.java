@@ -85,8 +85,11 @@ class ResumeScriptsTest {
       List<Future<Session>> attempts = cluster.world.await("the attempts", at.ask(host -> Future.succeededFuture(
           Stream.generate(() -> host.sessions().resume(known.id(), known.secret(), Future::succeededFuture))
               .limit(3_000).toList())));
-      assertThat(cluster.world.failureOf(Future.join(attempts))).isInstanceOf(Unavailable.class)
-          .hasMessageContaining("1000 times at once");
+      cluster.world.failureOf(Future.join(attempts));
+      // The client that they displace connects again meanwhile, so others fail because it displaces them.
+      assertThat(attempts).filteredOn(Future::failed).extracting(Future::cause).hasOnlyElementsOfType(Unavailable.class)
+          .anyMatch(refusal -> refusal.getMessage().contains("1000 times at once"));
+      client.connect(at); // the last attempt may have won, and it has no connection that could end
       requireLivesAsLongAsItsClient(cluster, client, known.id());
     });
   }
