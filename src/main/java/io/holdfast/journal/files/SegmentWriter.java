@@ -36,6 +36,8 @@ public final class SegmentWriter implements Closeable {
    * 0.17.
    */
   private static final int AHEAD_BYTES = 256 << 10;
+  /** For such an entry, writing its place twice costs more than that saves. */
+  private static final int LARGE_ENTRY_BYTES = 16 << 10;
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(AHEAD_BYTES).asReadOnlyBuffer();
   private static final int FEWEST_BUFFER_BYTES = 64 << 10;
   /** The name of the copy that will replace a segment. */
@@ -127,10 +129,13 @@ public final class SegmentWriter implements Closeable {
       endSegment();
       beginSegment();
     }
-    writeAhead(end + bytes);
+    if (bytes < LARGE_ENTRY_BYTES) {
+      writeAhead(end + bytes);
+    }
     write(buffer, end);
     disk.force(channel, false);
     end += bytes;
+    size = Math.max(size, end);
     return next++;
   }
 
