@@ -179,6 +179,8 @@ public final class Host implements Shareable {
     if (journal.durable()) {
       JournalMeter ofAll = new JournalMeter();
       metrics.journal(() -> layout().isDivided() ? ofAll.sum(partitions.loads()) : journal.load());
+      metrics.gauge("holdfast.queues.on.disk.bytes", "Scratch files of long queues on this host",
+          partitions::spilledBytes);
     }
     QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);

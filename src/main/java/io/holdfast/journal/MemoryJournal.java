@@ -2,6 +2,7 @@ package io.holdfast.journal;
 
 import io.holdfast.journal.format.JournalRecord;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -9,6 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** A journal that stores nothing. Every record completes at once, and nothing survives the process. */
 public final class MemoryJournal implements Journal {
   private final AtomicLong numbers;
+  private final Optional<Scratch> scratch;
 
   public MemoryJournal() {
     this(System::currentTimeMillis);
@@ -16,6 +18,13 @@ public final class MemoryJournal implements Journal {
 
   /** @param wallClock milliseconds since 1970; read once */
   public MemoryJournal(LongSupplier wallClock) {
+    this(wallClock, Optional.empty());
+  }
+
+  /** For a tool that restores the objects of another journal. */
+  @ApiStatus.Internal
+  public MemoryJournal(LongSupplier wallClock, Optional<Scratch> scratch) {
+    this.scratch = scratch;
     numbers = new AtomicLong(firstNumber(wallClock.getAsLong()));
   }
 
@@ -41,6 +50,12 @@ public final class MemoryJournal implements Journal {
   @Override
   public boolean durable() {
     return false;
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<Scratch> scratch() {
+    return scratch;
   }
 
   @ApiStatus.Internal

@@ -1,11 +1,13 @@
 package io.holdfast.journal;
 
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 public interface Replica {
 
   /**
-   * Restores a stored record. Records come in order, one at a time. Never throws: an unreadable record breaks the
-   * object that it belongs to.
+   * Restores a stored record. Records come in order, one at a time. An unreadable record breaks the object that it
+   * belongs to. Throws only if the {@link Scratch} files cannot be read.
    */
   void replay(StoredRecord record);
 
@@ -71,6 +73,12 @@ public interface Replica {
    */
   record Captured(Made made, long factNumber, List<Progress> sessions, List<Long> latest, List<Answer> answers,
       Object[] facts, FactCodec codec) {
+    /** The bytes of one of its {@link #facts}, or of several if it is {@link FactsOnDisk}. Then it blocks. */
+    public List<byte[]> encode(Object fact) throws IOException {
+      return fact instanceof FactsOnDisk stored ? stored.read()
+          : List.of(codec == null ? (byte[]) fact : codec.encode(fact));
+    }
+
     /** A broken object. */
     public static Captured asItWasKept(Made made) {
       return new Captured(made, 0, List.of(), List.of(), List.of(), null, null);

@@ -152,6 +152,7 @@ final class CallBatch {
   private List<Value> perform(SharedObject<?> object, List<BatchStep> steps) {
     List<Value> results = new ArrayList<>(steps.size());
     long weight = 0;
+    Runnable restore = live.pager == null ? null : ((PagedObject) object).checkpoint();
     for (int i = 0; i < steps.size(); i++) {
       OperationModel operation = steps.get(i).operation();
       HoldfastException failure = null;
@@ -160,6 +161,10 @@ final class CallBatch {
         Value result = perform(object, steps.get(i));
         weight = weightWith(result, weight);
         results.add(result);
+      } catch (PageFault fault) { // the whole batch runs again
+        turn.undo();
+        restore.run();
+        throw fault;
       } catch (Throwable e) {
         failure = Failures.of(e);
       }

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
@@ -320,6 +321,9 @@ final class Feed {
     try (Stream<?> snapshot = state.snapshot()) {
       for (Iterator<?> each = snapshot.iterator(); each.hasNext();) {
         Object fact = each.next();
+        if (fact instanceof FactsOnDisk) {
+          return Value.none();
+        }
         FactCodec.FactValue told = codec.toValue(fact);
         facts.add(DictValue.of("fact", told.name(), "parts", withoutSession(told.parts())));
         stateWeight += ENTRY_WEIGHT + codec.weigh(fact, limits.getStateBytes());

@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.value.Weight;
 import java.util.List;
 
@@ -70,12 +71,12 @@ final class Footprint {
   }
 
   private long weigh(Object fact) {
-    return live.type.facts().weigh(fact, HEAVIEST_FACT);
+    return fact instanceof FactsOnDisk stored ? stored.weight() : live.type.facts().weigh(fact, HEAVIEST_FACT);
   }
 
   private void measure() {
     long beganMs = live.host.clock().nowMs();
-    measured = live.object.snapshot().mapToLong(this::weigh).sum()
+    measured = live.snapshot().mapToLong(this::weigh).sum()
         + Weight.of(live.options.atCreation.entries().values(), HEAVIEST_FACT);
     pauseMs = Math.max(SOONEST_MS, PAUSE_PER_WORK * (live.host.clock().nowMs() - beganMs));
     book(live.object.itemCount(), measured);

@@ -255,13 +255,21 @@ public final class JointTurn extends JoinCall {
           require(call.must().get(), result);
         }
         results.add(result);
+      } catch (PageFault fault) { // all objects stay held, so only this call runs again
+        fault.over.onComplete(done -> here.run(() -> run(here)), e -> here.run(() -> giveUpAt(next, e)));
+        return;
       } catch (Throwable e) {
-        String what = Names.isAnonymous(call.object()) ? call.op() : call.object() + "." + call.op();
-        giveUp(CallBatch.prefixed(CallBatch.place(next, calls.size(), what), Failures.of(e)));
+        giveUpAt(next, e);
         return;
       }
     }
     continueAt(members.get(0), here, this::end);
+  }
+
+  private void giveUpAt(int index, Throwable why) {
+    BatchedCall call = calls.get(index);
+    String what = Names.isAnonymous(call.object()) ? call.op() : call.object() + "." + call.op();
+    giveUp(CallBatch.prefixed(CallBatch.place(index, calls.size(), what), Failures.of(why)));
   }
 
   /** Runs a step on the context of that object. @param here on whose context this runs */

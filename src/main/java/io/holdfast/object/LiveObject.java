@@ -7,10 +7,13 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.CommonFact.Dated;
 import io.holdfast.journal.format.CommonFact.DatedKey;
+import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
+import io.vertx.core.Future;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,8 @@ final class LiveObject {
   final SharedObject<?> object;
   final CommonState common = new CommonState();
   final ObjectEnvironment host;
+  /** Null if all its state stays in the heap. */
+  final Pager pager;
   Footprint footprint; // null unless the object counts for a quota
   private final Consumer<HoldfastException> breakOff;
   private long progress; // when it was last looked at, see Use
@@ -44,6 +49,29 @@ final class LiveObject {
     this.object = object;
     this.host = host;
     this.breakOff = breakOff;
+    pager = object instanceof PagedObject ? host.scratch().map(scratch -> new Pager(this, scratch)).orElse(null) : null;
+    if (pager != null) {
+      ((PagedObject) object).pageWith(pager);
+    }
+  }
+
+  /** The facts of its type that give its state. {@link FactsOnDisk} stand for those that are not in the heap. */
+  Stream<?> snapshot() {
+    return pager == null ? object.snapshot() : ((PagedObject) object).pagedSnapshot();
+  }
+
+  /** See {@link PagedObject#arrangePages}. @throws PageFault if waiting callers need another turn */
+  void arrangePages() {
+    if (pager != null && whyEnded == null && ((PagedObject) object).arrangePages()) {
+      throw new PageFault(Future.succeededFuture()); // the page has arrived since the callers were looked at
+    }
+  }
+
+  /** Deletes its scratch files. Callable from any thread. */
+  void deletePages() {
+    if (pager != null) {
+      pager.close();
+    }
   }
 
   /** The object as it is used now. @param most how many holdings to list */
@@ -85,6 +113,7 @@ final class LiveObject {
   void end(HoldfastException why) {
     whyEnded = why;
     countAs(null);
+    deletePages();
   }
 
   /** @param next null if the object counts for no quota */

@@ -2,9 +2,11 @@ package io.holdfast.object;
 
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.Scratch;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -16,6 +18,11 @@ public interface ObjectEnvironment {
 
   /** Where this object's turns go. */
   Journal journal();
+
+  /** Where it may keep state outside the heap; empty if all of it stays there. */
+  default Optional<Scratch> scratch() {
+    return Optional.empty();
+  }
 
   /** The object's context, for what the journal answers: at once when called on it. Callable from any thread. */
   ReplyContext replyContext();

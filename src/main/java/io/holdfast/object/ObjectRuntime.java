@@ -200,6 +200,13 @@ public final class ObjectRuntime implements SessionLedger.Member {
       }
     }
     turn.close();
+    if (live.pager != null && !turns.isHeld()) {
+      try {
+        live.arrangePages();
+      } catch (PageFault fault) {
+        turns.runFirstAfter(fault, () -> runTurn(() -> { }));
+      }
+    }
   }
 
   // ---------------------------------------------------------------- from a call to its operation
@@ -236,8 +243,14 @@ public final class ObjectRuntime implements SessionLedger.Member {
       join(batch);
       return;
     }
-    Future<?> later = turn.run(call, operation,
-        isCommon(operation) ? new CommonOperations(live, turn, state, sessions, expiry) : null);
+    Future<?> later;
+    try {
+      later = turn.run(call, operation,
+          isCommon(operation) ? new CommonOperations(live, turn, state, sessions, expiry) : null);
+    } catch (PageFault fault) {
+      turns.repeatAfter(fault, call);
+      return;
+    }
     if (later != null && turn.hasParked()) {
       completeWhenServed(call, operation, later);
     } else if (later != null) {
@@ -503,12 +516,12 @@ public final class ObjectRuntime implements SessionLedger.Member {
     state.replay(kept);
   }
 
-  /** Applies facts of a snapshot; the object has not begun to serve. Never throws: it is broken when it cannot. */
+  /** Applies facts of a snapshot; the object has not begun to serve. It is broken when it cannot. */
   public void replay(List<byte[]> facts) {
     state.replay(facts);
   }
 
-  /** Applies a turn that was kept before; the object has not begun to serve. Never throws: it is broken then. */
+  /** Applies a turn that was kept before; the object has not begun to serve. It is broken when it cannot. */
   public void replay(StoredRecord.Turn kept) {
     state.replay(kept);
   }
@@ -551,6 +564,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     } catch (RuntimeException | Error e) {
       log.warn("closing {} '{}' failed", live.type.name(), live.name, e);
     }
+  }
+
+  /** It was replayed and will never serve: deletes what it has on disk. Callable from any thread. */
+  public void discard() {
+    live.deletePages();
   }
 
   /** Its state cannot be relied on. Only {@code drop} works from now on. */

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.value.References;
@@ -18,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The state of one object as its journal knows it: captured for snapshots, and brought back from them and from the
- * turns after them. An object is brought back before it begins to serve. That never throws: if it fails, the object is
- * broken.
+ * turns after them. An object is brought back before it begins to serve. If that fails, the object is broken. It throws
+ * only if the host cannot read its scratch files.
  */
 final class ObjectState {
   private static final Logger log = LoggerFactory.getLogger(ObjectState.class);
@@ -41,10 +42,13 @@ final class ObjectState {
     return turn.factNumber();
   }
 
-  /** Facts that, applied in order to a new object with the same options, give the present state. */
+  /**
+   * Facts that, applied in order to a new object with the same options, give the present state. Some may be {@link
+   * FactsOnDisk}.
+   */
   Stream<Object> snapshot() {
     Stream<Object> state = Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()),
-        live.object.snapshot());
+        live.snapshot());
     for (KeptTimes times : live.object.keptTimes) {
       state = Stream.concat(state,
           times.dates().map(date -> new CommonFact.DatedKey(times.name(), date.key(), date.wallMs())));
@@ -62,8 +66,13 @@ final class ObjectState {
   Set<String> references() {
     if (references == null || referencesAt != turn.factNumber()) {
       Set<String> names = new HashSet<>();
-      snapshot().forEach(fact -> References.in(live.type.facts().toValue(fact).parts(),
-          found -> names.add(found.name())));
+      snapshot().forEach(fact -> {
+        if (fact instanceof FactsOnDisk stored) {
+          names.addAll(stored.references());
+        } else {
+          References.in(live.type.facts().toValue(fact).parts(), found -> names.add(found.name()));
+        }
+      });
       references = Set.copyOf(names);
       referencesAt = turn.factNumber();
     }
@@ -121,6 +130,8 @@ final class ObjectState {
         ways.add(decoded instanceof CommonFact ? null : live.object.putBackOf(decoded));
       }
       replay(decoded);
+    } catch (Pager.UnreadablePage e) {
+      throw e;
     } catch (RuntimeException | Error e) {
       log.error("{} '{}' cannot be brought back", live.type.name(), live.name, e);
       live.end(LiveObject.broken("a fact of '" + live.name + "' in the journal cannot be applied: " + e));
@@ -133,5 +144,6 @@ final class ObjectState {
     } else {
       live.object.applyFact(fact);
     }
+    live.arrangePages();
   }
 }

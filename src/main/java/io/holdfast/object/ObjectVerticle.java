@@ -6,6 +6,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
@@ -26,6 +27,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
@@ -96,8 +98,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     }
 
     /** For objects that are read from a journal, and never called. */
-    public static ObjectServices ofNoHost() {
-      Journal nowhere = new MemoryJournal(() -> 0);
+    public static ObjectServices ofNoHost(Optional<Scratch> scratch) {
+      Journal nowhere = new MemoryJournal(() -> 0, scratch);
       return new ObjectServices(nowhere, nowhere, Time.MACHINE, SessionLedger.NONE, new ObjectLimits(), () -> false,
           type -> CallMeter.NONE, new ObjectsInUse(Time.MACHINE::nowMs), new UnfitStates(),
           object -> Future.failedFuture(new Unavailable("no host runs")), object -> null, call -> { });
@@ -332,6 +334,11 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   @Override
   public Journal journal() {
     return journal;
+  }
+
+  @Override
+  public Optional<Scratch> scratch() {
+    return lasts ? shared.journal().scratch() : Optional.empty();
   }
 
   @Override

@@ -84,6 +84,7 @@ final class Turn {
    *
    * @param common runs the operations that objects of every type have; null if the operation is the type's
    * @return null; or what the call still waits for, because it is parked or its class answers later
+   * @throws PageFault if the operation has to run again
    */
   Future<?> run(Call call, OperationModel operation, ObjectOperations common) {
     hasParked = false;
@@ -96,6 +97,8 @@ final class Turn {
       try {
         answer = common == null ? live.object.run(operation, call.arguments())
             : operation.run(common, call.arguments());
+      } catch (PageFault fault) {
+        throw fault;
       } catch (Throwable failure) {
         endUndoable();
         HoldfastException refused = common == null && !(failure instanceof BadArguments) ? live.object.ran(operation)

@@ -9,18 +9,21 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * Lets one turn of an object run at a time. While one runs, or while the {@code Future} of a plain class is pending,
- * the next ones wait here in the order in which they came.
+ * Lets one turn of an object run at a time. While one runs, or while the {@code Future} of a plain class or the disk
+ * is awaited, the next ones wait here in the order in which they came.
  */
 final class TurnQueue {
   /** Turns run in a row before others on the same event loop get theirs. */
   private static final int TURNS_IN_A_ROW = 256;
+  /** Most waits for the disk are shorter, and not worth a timer for the deadline of each queued call. */
+  private static final int USUAL_DISK_MS = 50;
 
   private final LiveObject live;
   private final Consumer<Call> runner;
   private ArrayDeque<Runnable> queued; // null while there are none
   private boolean turning;
   private boolean resumes;
+  private boolean awaitsDisk;
   private Call pending; // a class's Future is awaited: nothing else may run
 
   /** @param runner runs a call whose turn has come */
@@ -31,7 +34,12 @@ final class TurnQueue {
 
   /** Whether a turn must wait for its own. */
   boolean isBusy() {
-    return turning || pending != null || resumes;
+    return turning || pending != null || resumes || awaitsDisk;
+  }
+
+  /** Whether a turn has begun that goes on, or runs again, later. */
+  boolean isHeld() {
+    return pending != null || awaitsDisk;
   }
 
   boolean isTurning() {
@@ -57,7 +65,7 @@ final class TurnQueue {
   /** Queues the call, unless it would wait for ever: then it is refused. */
   void add(Call call) {
     QueuedCall queuedCall = new QueuedCall(call);
-    if (pending == null || queuedCall.mayWait()) {
+    if (!isHeld() || queuedCall.mayWait()) {
       add(queuedCall);
     }
   }
@@ -81,7 +89,7 @@ final class TurnQueue {
   /** Runs what is queued, until a turn has to be awaited. */
   void drain() {
     int left = TURNS_IN_A_ROW;
-    while (pending == null && queued != null && !queued.isEmpty()) {
+    while (!isHeld() && queued != null && !queued.isEmpty()) {
       if (left-- == 0) {
         drainLater();
         break;
@@ -112,6 +120,40 @@ final class TurnQueue {
   /** Holds all turns back until {@link #release}, because the call's class answers later. */
   void hold(Call call) {
     pending = call;
+    watchQueued();
+  }
+
+  /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
+  void repeatAfter(PageFault fault, Call call) {
+    runFirstAfter(fault, new QueuedCall(call));
+  }
+
+  /** Holds all turns back until the disk has answered. Then this one runs first, unless the disk has failed. */
+  void runFirstAfter(PageFault fault, Runnable turn) {
+    queued = queued == null ? new ArrayDeque<>() : queued;
+    queued.addFirst(turn);
+    awaitsDisk = true;
+    Clock.Timer slow = live.host.clock().after(USUAL_DISK_MS, () -> {
+      if (awaitsDisk) {
+        watchQueued();
+      }
+    });
+    fault.over.onComplete(done -> live.host.run(() -> {
+      slow.stop();
+      if (awaitsDisk) {
+        awaitsDisk = false;
+        begin();
+        if (done.failed() && turn instanceof QueuedCall waiting) {
+          waiting.call.fail(Failures.of(done.cause()));
+        } else if (done.failed()) {
+          queued.removeFirst();
+        }
+        resume();
+      }
+    }));
+  }
+
+  private void watchQueued() {
     if (queued != null) {
       for (Runnable behind : queued) {
         if (behind instanceof QueuedCall waiting) {
@@ -127,6 +169,7 @@ final class TurnQueue {
 
   /** Nothing is awaited any more: what is queued is run, to be refused. */
   void end() {
+    awaitsDisk = false;
     if (queued != null && !turning) {
       turning = true;
       drain();

@@ -67,7 +67,7 @@ final class QueueJobs {
 
   Future<Boolean> runNow(Value keyOrId) {
     long arrival = arrivalOf(keyOrId);
-    if (!state.isPending(arrival)) {
+    if (!state.delays.containsKey(arrival) && state.findWaiting(arrival) == null) { // which reads it from disk
       Letter letter = alive(arrival).isPresent() ? null : letterOf(keyOrId);
       if (letter == null) {
         return Future.succeededFuture(false);

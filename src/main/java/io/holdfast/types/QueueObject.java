@@ -7,6 +7,8 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.PagedObject;
+import io.holdfast.object.Pager;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Use;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * A queue. Its parts decide and commit facts, each for one kind of operations; {@link QueueState} applies the facts.
  * What concerns the whole queue is decided here.
  */
-class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value> {
+class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject {
   private static final int MOST_DEAD_LETTERS = 1_000_000;
 
   int maxsize;
@@ -378,6 +380,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
           + most + "; requeue, take or clear them first");
     }
     if (next.kind == Kind.PRIORITY && kind != Kind.PRIORITY) {
+      state.items.requireInHeap(Integer.MAX_VALUE, Long.MAX_VALUE);
       next.state.items.requirePlaces(Stream.concat(state.items.inOrder(), state.outOfOrder()).map(QueueFact.Held::item)
           .toList());
     }
@@ -437,7 +440,28 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
 
   @Override
   protected Stream<QueueFact> snapshot() {
-    return state.snapshot();
+    return state.snapshot(state.items.inOrder()).map(QueueFact.class::cast);
+  }
+
+  @Override
+  public Stream<?> pagedSnapshot() {
+    return state.snapshot(state.items.snapshot());
+  }
+
+  @Override
+  public void pageWith(Pager pager) {
+    state.pageWith(pager, kind);
+  }
+
+  @Override
+  public boolean arrangePages() {
+    state.items.arrange();
+    return takes.readForWaiting();
+  }
+
+  @Override
+  public Runnable checkpoint() {
+    return refusals.checkpoint(session());
   }
 
   @Override
@@ -457,5 +481,10 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     details.accept("kind", Value.of(kind.name().toLowerCase(Locale.ROOT)));
     details.accept("paused", Value.of(state.isPaused()));
     details.accept("shut_down", Value.of(state.isShutDown()));
+    long bytesOnDisk = state.items.bytesOnDisk();
+    if (bytesOnDisk > 0) {
+      details.accept("items_on_disk", Value.of(state.items.itemsOnDisk()));
+      details.accept("bytes_on_disk", Value.of(bytesOnDisk));
+    }
   }
 }

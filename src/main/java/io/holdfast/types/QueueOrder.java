@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** The items of a queue in the order in which they are taken. By default, items of any values have a place in it. */
 interface QueueOrder {
+  /** In place of the deliveries of an item that is not there. */
+  int ABSENT = -1;
+
 
   static QueueOrder of(SharedQueue.Kind kind, UndoLog undos) {
     return kind == SharedQueue.Kind.PRIORITY ? new PriorityOrder(undos)
@@ -47,6 +50,17 @@ interface QueueOrder {
   /** Removes an item, wherever it stands. It must be there. */
   Held remove(long arrival);
 
+  /** How often this item was delivered, or {@link #ABSENT}. Unlike {@link #find}, it never needs the disk. */
+  default int deliveriesOf(long arrival) {
+    Held item = find(arrival);
+    return item == null ? ABSENT : item.deliveries();
+  }
+
+  /** As {@link #remove}, but it never needs the disk. */
+  default void discard(long arrival) {
+    remove(arrival);
+  }
+
   /** Gives an item another value; it keeps its place, unless that depends on the value. It must be there. */
   void replace(long arrival, Value item);
 
@@ -62,4 +76,35 @@ interface QueueOrder {
 
   /** The items in an order in which adding them to an empty queue gives this one. */
   Stream<Held> inOrder();
+
+  // ---------------------------------------------------------------- for an order with items on disk
+
+  /** As {@link #inOrder}; see {@link io.holdfast.object.PagedObject#pagedSnapshot}. */
+  default Stream<?> snapshot() {
+    return inOrder();
+  }
+
+  default boolean isHeadInHeap() {
+    return true;
+  }
+
+  /** Before the first fact of an operation that needs so many of the next items, or as many as weigh this much. */
+  default void requireInHeap(int items, long weight) {
+  }
+
+  /** Before the first fact of an operation that adds items. */
+  default void requireRoom() {
+  }
+
+  /** See {@link io.holdfast.object.PagedObject#arrangePages}. */
+  default void arrange() {
+  }
+
+  default long itemsOnDisk() {
+    return 0;
+  }
+
+  default long bytesOnDisk() {
+    return 0;
+  }
 }

@@ -6,7 +6,6 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Wait;
 import io.holdfast.object.WaitLine;
-import io.holdfast.types.QueueFact.Held;
 import io.holdfast.types.SharedQueue.IfTaken;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
@@ -35,12 +34,14 @@ final class QueuePuts {
 
   Future<Void> put(Value item, Wait wait, long delayMs) {
     requireDelay(delayMs);
+    state.items.requireRoom();
     return putters.enter(wait, this::noRoom, () -> add(List.of(item), delayMs));
   }
 
   Future<Void> putMany(List<Value> items, Wait wait, long delayMs) {
     requireDelay(delayMs);
     requirePossible(items);
+    state.items.requireRoom();
     return putters.enter(wait, () -> isDecided(items.size()), this::noRoom, () -> add(items, delayMs));
   }
 
@@ -70,6 +71,7 @@ final class QueuePuts {
     if (!state.isShutDown() && keys.stream().allMatch(state.keys::isTaken)) {
       return Future.succeededFuture(keys);
     }
+    state.items.requireRoom();
     return putters.enter(wait, () -> isDecided(freeKeys(keys)), this::noRoom, () -> {
       Map<String, Value> added = new LinkedHashMap<>();
       List<String> refused = new ArrayList<>();
@@ -102,6 +104,7 @@ final class QueuePuts {
     if (job.key.isEmpty() && (job.ifTaken != IfTaken.REFUSE || job.keepKeyMs > 0)) {
       throw new BadArguments("'if_taken' and 'keep_key_ms' say what happens to a key; give the job one");
     }
+    state.items.requireRoom();
     return stepFor(job) != Step.ADD ? Future.succeededFuture(add(job)) // it needs no room, so it waits for nobody
         : putters.enter(wait, () -> isDecided(1) || stepFor(job) != Step.ADD, this::noRoom, () -> add(job));
   }
@@ -149,14 +152,14 @@ final class QueuePuts {
 
   /** If it went to the end each time, a job that is replaced often would never get through a long queue. */
   private boolean replacesInPlace(Job job, String key) {
-    Held old = state.findWaiting(state.keys.holderOf(key));
-    boolean fits = old != null && old.deliveries() == 0 && job.delayMs == 0
+    long old = state.keys.holderOf(key);
+    boolean fits = state.deliveriesOfWaiting(old) == 0 && job.delayMs == 0
         && state.keys.followerOf(key) == QueueState.NOBODY
-        && job.group.equals(Optional.ofNullable(state.groups.of(old.arrival())));
+        && job.group.equals(Optional.ofNullable(state.groups.of(old)));
     if (fits) {
-      queue.make(new QueueFact.Replaced(old.arrival(), job.item));
-      queue.make(new QueueFact.Named(old.arrival(), key, job.keepKeyMs));
-      queue.traceArrival(old.arrival());
+      queue.make(new QueueFact.Replaced(old, job.item));
+      queue.make(new QueueFact.Named(old, key, job.keepKeyMs));
+      queue.traceArrival(old);
     }
     return fits;
   }

@@ -43,6 +43,16 @@ final class QueueRefusals {
     return true;
   }
 
+  /** Returns what restores all that is known of this session now. */
+  Runnable checkpoint(String session) {
+    List<Long> arrivals = refused.containsKey(session) ? new ArrayList<>(refused.get(session)) : null;
+    Integer calls = singly.get(session);
+    return () -> {
+      refused.compute(session, (same, later) -> arrivals);
+      singly.compute(session, (same, later) -> calls);
+    };
+  }
+
   void sessionEnded(String session) {
     refused.remove(session);
     singly.remove(session);

@@ -1,5 +1,6 @@
 package io.holdfast.types;
 
+import io.holdfast.object.Pager;
 import io.holdfast.types.DeadLetterList.Letter;
 import io.holdfast.types.QueueFact.Acknowledged;
 import io.holdfast.types.QueueFact.Added;
@@ -79,6 +80,7 @@ final class QueueState {
   private Counted counted = new Counted(0, 0, 0, 0, 0); // finished is never more than arrivals
   private ShutDown shutDown; // null while the queue takes items
   private boolean isPaused;
+  private Pager pager; // null if all items stay in the heap
 
   /** @param keyEnds of the keys of items that are done */
   QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, Lifetimes<Long> delayEnds, Lifetimes<String> keyEnds,
@@ -108,7 +110,13 @@ final class QueueState {
     return items.size() + blocked.size();
   }
 
-  /** Null unless this item waits. */
+  /** How often an item that waits was delivered; {@link QueueOrder#ABSENT} for any other. */
+  int deliveriesOfWaiting(long arrival) {
+    Held item = blocked.get(arrival);
+    return item != null ? item.deliveries() : arrival == NOBODY ? QueueOrder.ABSENT : items.deliveriesOf(arrival);
+  }
+
+  /** Null unless this item waits. It may be on disk, so an operation asks before its first fact. */
   Held findWaiting(long arrival) {
     Held item = blocked.get(arrival);
     return item != null || arrival == NOBODY ? item : items.find(arrival);
@@ -125,7 +133,7 @@ final class QueueState {
 
   /** Whether this item waits or is delayed. */
   boolean isPending(long arrival) {
-    return delays.containsKey(arrival) || findWaiting(arrival) != null;
+    return delays.containsKey(arrival) || deliveriesOfWaiting(arrival) != QueueOrder.ABSENT;
   }
 
   /** The items that are leased, delayed or blocked. */
@@ -173,13 +181,28 @@ final class QueueState {
 
   // ---------------------------------------------------------------- change
 
+  /** Items that wait in order of arrival may go to disk from now on. */
+  void pageWith(Pager given, SharedQueue.Kind kind) {
+    pager = given;
+    reorder(kind, kind);
+  }
+
   /** The items are taken in another order from now on. It is never undone. */
   void reorder(SharedQueue.Kind from, SharedQueue.Kind to) {
+    QueueOrder before = items;
+    if (before instanceof PagedOrder paged && to != SharedQueue.Kind.PRIORITY) {
+      paged.takeFrom(to == SharedQueue.Kind.FIFO);
+      return;
+    }
     Stream<Held> all = from == SharedQueue.Kind.PRIORITY
         ? items.inOrder().sorted(Comparator.comparingLong(Held::arrival)) : items.inOrder();
-    items = QueueOrder.of(to, undos);
+    // An item that is put back can displace the next one of its group, so those are never only on disk.
+    items = pager == null || to == SharedQueue.Kind.PRIORITY ? QueueOrder.of(to, undos)
+        : new PagedOrder(to == SharedQueue.Kind.FIFO, pager, undos, arrival -> groups.of(arrival) != null);
     all.forEach(items::add);
     outOfOrder().forEach(items::lent);
+    before.clear();
+    before.arrange(); // deletes its files
   }
 
   void apply(QueueFact fact) {
@@ -261,8 +284,7 @@ final class QueueState {
     } else if (fact instanceof Erred erred) {
       undos.put(errors, erred.arrival(), erred);
     } else if (fact instanceof Cancelled cancelled) {
-      leave(remove(cancelled.arrival()).arrival(), false);
-      finish(1);
+      cancel(cancelled.arrival());
     } else if (fact instanceof Replaced replaced) {
       replace(replaced.arrival(), replaced.item());
     } else if (fact instanceof Hurried hurried) {
@@ -359,6 +381,16 @@ final class QueueState {
     delayEnds.remove(arrival);
     items.forget(item);
     return item;
+  }
+
+  private void cancel(long arrival) {
+    if (delays.containsKey(arrival) || blocked.containsKey(arrival)) {
+      remove(arrival);
+    } else {
+      items.discard(arrival);
+    }
+    leave(arrival, false);
+    finish(1);
   }
 
   /** The item is gone, so it blocks no others any more. @param isDone whether it was taken for good or acknowledged */
@@ -514,11 +546,11 @@ final class QueueState {
 
   // ---------------------------------------------------------------- the whole
 
-  /** Groups come before their items, and blocked items after what blocks them. */
-  Stream<QueueFact> snapshot() {
-    return Stream.<Stream<? extends QueueFact>>of(Stream.of(counted), Stream.ofNullable(shutDown),
+  /** Groups come before their items, and blocked items after what blocks them. @param waiting for {@link #items} */
+  Stream<Object> snapshot(Stream<?> waiting) {
+    return Stream.<Stream<?>>of(Stream.of(counted), Stream.ofNullable(shutDown),
         Stream.ofNullable(isPaused ? new Paused(true) : null), groups.snapshot(), errors.values().stream(),
-        leases.values().stream(), delays.values().stream(), items.inOrder(), deadLetters.snapshot(), keys.snapshot(),
+        leases.values().stream(), delays.values().stream(), waiting, deadLetters.snapshot(), keys.snapshot(),
         blocked.values().stream().map(item -> new Blocked(item.arrival(), item.item(), item.deliveries())))
         .flatMap(part -> part);
   }

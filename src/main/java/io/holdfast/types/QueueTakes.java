@@ -27,11 +27,27 @@ final class QueueTakes {
   }
 
   private boolean hasItem() {
-    return state.items.size() > 0 && !state.isPaused();
+    return state.items.size() > 0 && !state.isPaused() && state.items.isHeadInHeap();
+  }
+
+  /** Nobody may hear that the queue is empty because its next items are on disk. */
+  private void requireInHeap(int most) {
+    if (!state.isPaused()) {
+      state.items.requireInHeap(most, Bulk.HEAVIEST);
+    }
+  }
+
+  /** Returns whether a caller that waits can be served now. */
+  boolean readForWaiting() {
+    if (takers.isEmpty()) {
+      return false;
+    }
+    requireInHeap(1);
+    return hasItem();
   }
 
   Future<Value> get(Wait wait) {
-    return take(wait, () -> {
+    return take(1, wait, () -> {
       begin();
       return next();
     });
@@ -39,14 +55,17 @@ final class QueueTakes {
 
   Future<List<Value>> getMany(int most, Wait wait) {
     Bulk room = new Bulk(most);
-    return take(wait, () -> many(room, this::next));
+    return take(most, wait, () -> many(room, this::next));
   }
 
   Future<List<Value>> drain(int most) {
-    return Future.succeededFuture(many(new Bulk(most), this::next));
+    Bulk room = new Bulk(most);
+    requireInHeap(most);
+    return Future.succeededFuture(many(room, this::next));
   }
 
-  private <T> Future<T> take(Wait wait, Supplier<T> action) {
+  private <T> Future<T> take(int most, Wait wait, Supplier<T> action) {
+    requireInHeap(most);
     return takers.enter(wait, this::nothing, () -> {
       if (!hasItem()) { // the line is open without items only when the queue is shut down
         throw new Failed("ShutDown", "the queue is shut down and has no items left");
@@ -84,7 +103,7 @@ final class QueueTakes {
   Future<Delivery<Value>> lease(long leaseMs, Wait wait) {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
-    return take(wait, () -> {
+    return take(1, wait, () -> {
       begin();
       return deliver(session, leaseMs);
     });
@@ -94,7 +113,7 @@ final class QueueTakes {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
     Bulk room = new Bulk(most);
-    return take(wait, () -> many(room, () -> deliver(session, leaseMs)));
+    return take(most, wait, () -> many(room, () -> deliver(session, leaseMs)));
   }
 
   Delivery<Value> deliver(String session, long leaseMs) {
@@ -114,8 +133,9 @@ final class QueueTakes {
 
   Future<List<Value>> peekMany(int most) {
     Bulk room = new Bulk(most);
+    state.items.requireInHeap(most, Bulk.HEAVIEST);
     return Future.succeededFuture(Stream.concat(state.items.ahead(), state.blocked.values().stream())
-        .map(Held::item).takeWhile(room::admits).toList());
+        .limit(most).map(Held::item).takeWhile(room::admits).toList());
   }
 
   String taker() {

@@ -14,6 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Weight {
   private static final long SCALAR = 8;
+  /** The Java objects of a value, and its share of those of its container. */
+  private static final long AROUND_VALUE = 56;
 
   private Weight() {
   }
@@ -31,6 +33,17 @@ public final class Weight {
 
   /** Returns the weight of all values together, but at most {@code enough}: it stops counting there. */
   public static long of(Collection<Value> values, long enough) {
+    return of(values, enough, 0);
+  }
+
+  /** About the heap that the value takes if it shares nothing with others. */
+  @ApiStatus.Internal
+  public static long inHeap(Value value) {
+    return value instanceof StringValue || value instanceof IntValue || value instanceof BytesValue
+        ? AROUND_VALUE + own(value) : of(List.of(value), Integer.MAX_VALUE, AROUND_VALUE);
+  }
+
+  private static long of(Collection<Value> values, long enough, long aroundEach) {
     Deque<Value> unseen = new ArrayDeque<>();
     Consumer<Value> push = unseen::push;
     long weight = 0;
@@ -38,7 +51,7 @@ public final class Weight {
       unseen.push(each);
       while (!unseen.isEmpty() && weight < enough) {
         Value next = unseen.pop();
-        weight += own(next);
+        weight += aroundEach + own(next);
         References.parts(next, push);
       }
       if (weight >= enough) {

@@ -201,7 +201,7 @@ public final class HostProcess {
   }
 
   /** All that it has said since the latest start. */
-  synchronized String log() {
+  public synchronized String log() {
     return directory.getFileName() + " said:\n" + String.join("\n", said.subList(start, said.size()));
   }
 

@@ -59,9 +59,9 @@ class ClusterFaultsIT {
       Path data = Files.createDirectory(directory.resolve("run-" + i));
       long seed = SEED + i; // it also decides what is special about the run
       List<String> serve = new ArrayList<>();
-      if (seed % 2 == 0) { // hosts that were away then get snapshots instead of the log
+      if (seed % 2 == 0) { // hosts that were away then get snapshots instead of the log, and queues are on disk
         serve.addAll(List.of("--config", Files.writeString(data.resolve("often.json"), """
-            {"journal": {"snapshotBytes": 20000}}
+            {"journal": {"snapshotBytes": 20000, "spillBytes": 1}}
             """).toString()));
       }
       boolean keeps = seed % 4 < 2; // else faults outlast leases, so that hosts end sessions and free their locks

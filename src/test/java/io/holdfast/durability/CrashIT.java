@@ -58,7 +58,7 @@ class CrashIT {
   @Test
   void whatIsAcknowledgedIsKeptThroughKillsWhileSnapshotsAreMade() throws Exception {
     Path config = Files.writeString(directory.resolve("often.json"), """
-        {"journal": {"snapshotBytes": 4000}}
+        {"journal": {"snapshotBytes": 4000, "spillBytes": 1}}
         """);
     List<String> serve = new ArrayList<>(List.of("--config", config.toString()));
     serve.addAll(SERVE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectClient;
@@ -27,9 +28,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * One object with its runtime, without Vert.x: time passes by {@link #passTime}, sessions end by {@link #endSession},
@@ -77,14 +81,16 @@ public final class ObjectKit implements AutoCloseable {
   private boolean shortOfMemory;
   private int memoryLasts = Integer.MAX_VALUE; // how often it is still asked for before it is short
   private long lastToken;
+  private final Scratch scratch; // null if all state stays in the heap
 
   private ObjectKit(ObjectType type, DictValue options, SharedObject<?> object, ObjectLimits limits,
       List<Object> earlier, long lastToken) {
-    this(type, options, object, limits, earlier, lastToken, new FakeClient(), new FakeClock().wallMs());
+    this(type, options, object, limits, earlier, lastToken, new FakeClient(), new FakeClock().wallMs(), null);
   }
 
   private ObjectKit(ObjectType type, DictValue options, SharedObject<?> object, ObjectLimits limits,
-      List<Object> earlier, long lastToken, FakeClient client, long wallMs) {
+      List<Object> earlier, long lastToken, FakeClient client, long wallMs, Function<Executor, Scratch> disk) {
+    scratch = disk == null ? null : disk.apply(work::add);
     this.client = client;
     clock.setWall(wallMs);
     this.limits = limits;
@@ -126,6 +132,17 @@ public final class ObjectKit implements AutoCloseable {
     return new ObjectKit(type, complete, type.create(complete), limits, List.of(), INCARNATION);
   }
 
+  /**
+   * An object that may move state to disk, which {@link #verify} cannot compare.
+   *
+   * @param disk gets its thread, which {@link #holdWork} stops
+   */
+  public static ObjectKit onDisk(ObjectType type, Function<Executor, Scratch> disk, Object... options) {
+    DictValue complete = type.completeOptions(DictValue.of(options));
+    return new ObjectKit(type, complete, type.create(complete), new ObjectLimits(), List.of(), INCARNATION,
+        new FakeClient(), new FakeClock().wallMs(), disk);
+  }
+
   /** An instance of a plain class, which nobody else can make: {@link #verify} does not replay it. */
   public static ObjectKit ofPlain(Object instance, String... exposed) {
     return new ObjectKit(ObjectType.ofPlainInstance("plain", instance.getClass(), Set.of(exposed)),
@@ -153,13 +170,13 @@ public final class ObjectKit implements AutoCloseable {
 
   private ObjectKit restartedFrom(List<Object> facts, long downMs) {
     return new ObjectKit(type, runtime.options(), type.create(runtime.options()), limits, facts, lastToken, client,
-        clock.wallMs() + downMs);
+        clock.wallMs() + downMs, null);
   }
 
   /** The same on a host that has another class under the type's name. */
   public ObjectKit restartedAs(ObjectType other) {
     return new ObjectKit(other, runtime.options(), other.create(runtime.options()), limits, allFacts(), lastToken,
-        client, clock.wallMs());
+        client, clock.wallMs(), null);
   }
 
   /** What whoever makes an object of its name asks it first. */
@@ -452,6 +469,11 @@ public final class ObjectKit implements AutoCloseable {
     @Override
     public Journal journal() {
       return faults;
+    }
+
+    @Override
+    public Optional<Scratch> scratch() {
+      return Optional.ofNullable(scratch);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -32,7 +33,7 @@ public final class Replay {
   /** A new object that was made so, without facts and without a context. */
   public static ObjectRuntime unborn(Made made, ObjectType type) {
     return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
-        false, ObjectVerticle.ObjectServices.ofNoHost()).runtime();
+        false, ObjectVerticle.ObjectServices.ofNoHost(Optional.empty())).runtime();
   }
 
   /** What a snapshot has of it. */
@@ -43,6 +44,10 @@ public final class Replay {
   /** Applies the facts to an object that has not begun to serve. */
   public static void into(ObjectRuntime object, List<Object> facts) {
     facts.forEach(object.state()::replay);
+  }
+
+  public static void countFor(ObjectRuntime object, QuotaAccount account) {
+    object.countFor(List.of(account));
   }
 
   /** Who uses it now. */

@@ -9,6 +9,7 @@ import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
 import io.holdfast.host.objects.ReplayedState;
+import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.PartitionLayout;
@@ -19,12 +20,15 @@ import io.holdfast.model.SharedType;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,8 +146,8 @@ class PartitionCornersTest {
   }
 
   @Test
-  void theSnapshotOfAFollowerKeepsADropThatWasTheOnlyChangeOfItsSession() {
-    ReplayedState state = ReplayedState.withoutHost(List.of());
+  void theSnapshotOfAFollowerKeepsADropThatWasTheOnlyChangeOfItsSession(@TempDir Path disk) throws IOException {
+    ReplayedState state = ReplayedState.withoutHost(List.of(), ScratchDirectory.temporary(disk));
     CallNumber call = new CallNumber("a session", 7);
     state.replay(new PartitionLayout(1, "a cluster", PARTITIONS, 3, 0, Map.of(), Set.of(), List.of(), List.of()));
 

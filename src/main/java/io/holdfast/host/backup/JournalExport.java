@@ -5,6 +5,8 @@ import io.holdfast.host.backup.ExportRuns.Sink;
 import io.holdfast.host.objects.ReplayedState;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.Scratch;
+import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
@@ -93,13 +95,13 @@ public final class JournalExport {
    * Writes the export.
    *
    * @param read receives the number of bytes read from the journal so far
-   * @param scratch where the objects of several partitions wait until all are read
+   * @param scratch for long queues and idle actors, and for the objects of several partitions until all are read
    * @throws BadJournal if the journal cannot be read or lacks partitions, or if an object cannot be restored from its
    *     changes
    */
   public EndLine run(LongConsumer read, Path scratch) throws IOException {
-    try {
-      ReplayedState first = restore(journal, read);
+    try (ScratchDirectory files = ScratchDirectory.temporary(scratch)) {
+      ReplayedState first = restore(journal, read, files);
       int count = first.layout().count();
       requirePartitions(count);
       if (count == 1) {
@@ -108,7 +110,7 @@ public final class JournalExport {
       } else {
         try (ExportRuns runs = new ExportRuns(scratch)) {
           for (int partition = 0; partition < count; partition++) {
-            ReplayedState state = partition == 0 ? first : restore(journal.partition(partition), read);
+            ReplayedState state = partition == 0 ? first : restore(journal.partition(partition), read, files);
             sessions.keySet().forEach(id -> floors.merge(id, state.sessions().floor(id), Math::max));
             runs.add(sink -> give(state, sink));
           }
@@ -145,8 +147,8 @@ public final class JournalExport {
 
   // ---------------------------------------------------------------- one partition
 
-  private ReplayedState restore(StoppedJournal partition, LongConsumer read) throws IOException {
-    ReplayedState state = ReplayedState.withoutHost(types);
+  private ReplayedState restore(StoppedJournal partition, LongConsumer read, Scratch files) throws IOException {
+    ReplayedState state = ReplayedState.withoutHost(types, files);
     numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
     partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
     senders.putAll(state.senders(name -> !without.contains(name)));
@@ -186,6 +188,8 @@ public final class JournalExport {
       });
     } catch (UncheckedIOException e) {
       throw e.getCause();
+    } finally {
+      state.close().toCompletionStage().toCompletableFuture().join();
     }
   }
 
@@ -211,7 +215,9 @@ public final class JournalExport {
           null));
     }
     for (Object fact : object.facts()) {
-      sink.write(new FactLine(object.codec() == null ? (byte[]) fact : object.codec().encode(fact)));
+      for (byte[] encoded : object.encode(fact)) {
+        sink.write(new FactLine(encoded));
+      }
     }
   }
 

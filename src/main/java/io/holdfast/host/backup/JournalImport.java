@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.ReplayedState;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
@@ -60,7 +61,7 @@ public final class JournalImport {
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;
 
-  private final ReplayedState state;
+  private final Collection<ObjectType> types;
   private final ExportReader in;
   private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
   private final Set<String> sessions = new HashSet<>();
@@ -68,6 +69,7 @@ public final class JournalImport {
   private HeaderLine header;
   private PartitionLayout layout;
   private JournalBuilder out;
+  private ReplayedState state;
 
   // the object whose lines are being read
   private ObjectLine object; // null before the first
@@ -88,7 +90,7 @@ public final class JournalImport {
 
   /** @param types the known types; the changes of other types are copied unchecked */
   public JournalImport(Collection<ObjectType> types, ExportReader in) {
-    this.state = ReplayedState.withoutHost(types);
+    this.types = types;
     this.in = in;
   }
 
@@ -107,8 +109,10 @@ public final class JournalImport {
   public EndLine run(Path directory, PartitionLayout partitions) throws IOException {
     layout = partitions;
     header = header(in);
-    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers(), layout)) {
+    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers(), layout);
+        ScratchDirectory files = ScratchDirectory.temporary(directory.toAbsolutePath().getParent())) {
       out = builder;
+      state = ReplayedState.withoutHost(types, files);
       ExportLine line = types();
       line = sessions(line);
       line = drops(line);
@@ -362,6 +366,9 @@ public final class JournalImport {
   private void endObject() throws IOException {
     beginFacts();
     begun = false;
+    if (applied != null) {
+      applied.discard();
+    }
     applied = null;
     progress.clear();
     latest.clear();

@@ -403,7 +403,9 @@ public final class LocalObjects {
       if (entry.lasts && entry.partition == partition) {
         forget(entry);
         ObjectVerticle verticle = running.remove(entry.name);
-        entry.wake.set(null);
+        if (entry.wake.getAndSet(null) != null) {
+          entry.verticle.runtime().discard();
+        }
         entry.made.tryFail(reason);
         if (verticle != null) {
           verticle.stopListening();

@@ -5,6 +5,7 @@ import io.holdfast.host.session.PartitionSessions;
 import io.holdfast.host.session.SessionTable;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalLoad;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
@@ -78,6 +79,12 @@ public final class Partitions {
     Map<Integer, JournalLoad> loads = new HashMap<>();
     copies.forEach((index, copy) -> copy.services().journal().load().ifPresent(load -> loads.put(index, load)));
     return loads;
+  }
+
+  /** The size of the scratch files of all long queues. */
+  public long spilledBytes() {
+    return copies.values().stream().flatMap(copy -> copy.services().journal().scratch().stream())
+        .mapToLong(Scratch::factBytes).sum();
   }
 
   /** Why a partition that this host leads takes no changes now; empty if all do. */

@@ -8,6 +8,7 @@ import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -30,6 +31,7 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,13 +69,14 @@ public final class ReplayedState {
   }
 
   /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
-  public static ReplayedState withoutHost(Collection<ObjectType> types) {
-    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(), null, PartitionLayout.UNDIVIDED,
-        Map.of());
+  public static ReplayedState withoutHost(Collection<ObjectType> types, Scratch scratch) {
+    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(Optional.of(scratch)), null,
+        PartitionLayout.UNDIVIDED, Map.of());
   }
 
   /** Deletes what it has on disk. */
   public Future<Void> close() {
+    restored.values().forEach(RestoredObject::discard);
     return actors.close();
   }
 
@@ -153,8 +156,11 @@ public final class ReplayedState {
   }
 
   private void remove(long incarnation) {
-    if (restored.remove(incarnation) == null) {
+    RestoredObject object = restored.remove(incarnation);
+    if (object == null) {
       actors.remove(incarnation);
+    } else {
+      object.discard();
     }
   }
 

@@ -19,6 +19,13 @@ sealed interface RestoredObject {
 
   Captured capture();
 
+  /** It will never serve: deletes what it has on disk. */
+  default void discard() {
+    if (this instanceof Loaded loaded) {
+      loaded.verticle.runtime().discard();
+    }
+  }
+
   private static void replay(StoredRecord record, ObjectRuntime object) {
     if (record instanceof Kept kept) {
       object.replay(kept);

@@ -27,6 +27,7 @@ public final class EntryReplay {
   private int protocol;
   private long numbers;
   private long bytes;
+  private long entries;
   private long snapshotBytes;
 
   /** @param progress receives the number of bytes that were read, again and again */
@@ -59,6 +60,7 @@ public final class EntryReplay {
       follow(reader.read(data, records));
     }
     bytes += data.length;
+    entries++;
     progress.accept(data.length);
     passed(at);
   }
@@ -94,11 +96,17 @@ public final class EntryReplay {
   public void replacedBy(long newSnapshotBytes) {
     snapshotBytes = newSnapshotBytes;
     bytes = 0;
+    entries = 0;
   }
 
   /** The size of the latest snapshot; 0 if there is none. */
   public long snapshotBytes() {
     return snapshotBytes;
+  }
+
+  /** The number of entries after the snapshot. */
+  public long entries() {
+    return entries;
   }
 
   /** The size of the log after the snapshot. */

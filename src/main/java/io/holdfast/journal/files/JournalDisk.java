@@ -1,7 +1,6 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
@@ -22,8 +21,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param snapshotter runs what writes snapshots, deletes files and reads them for a backup
  */
 @ApiStatus.Internal
-public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, DiskRoom room, Scratch scratch,
-    Executor burst, ScheduledExecutorService patient, ExecutorService snapshotter) {
+public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, DiskRoom room,
+    ScratchDirectory scratch, Executor burst, ScheduledExecutorService patient, ExecutorService snapshotter) {
   private static final long LOOK_FOR_ROOM_MS = 200;
 
   /** @param freeBytes of the disk */
@@ -34,7 +33,7 @@ public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, 
 
   private JournalDisk(JournalOptions options, LogHead head, DiskRoom room, Executor burst) {
     this(options, new LogFiles(options.getDirectory()), head, room,
-        new Scratch(options.getDirectory().resolve("scratch"), options.getSpillBytes(), room), burst,
+        new ScratchDirectory(options.getDirectory().resolve("scratch"), options.getSpillBytes(), room), burst,
         Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal")),
         Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot")));
   }

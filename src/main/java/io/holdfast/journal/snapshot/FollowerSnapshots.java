@@ -23,6 +23,7 @@ public final class FollowerSnapshots {
   private final EntryReplay replayed;
   private final BooleanSupplier mayLead;
   private long triedBytes; // the size of the log at the latest try
+  private long triedEntries; // likewise
 
   /** @param mayLead whether there is an election, or this voter has won one */
   public FollowerSnapshots(JournalDisk disk, Replica replica, EntryReplay replayed, BooleanSupplier mayLead) {
@@ -36,9 +37,11 @@ public final class FollowerSnapshots {
   public boolean isDue() {
     // A full disk does not wait for the size of the latest snapshot: most of its data may have been removed since.
     long dueBytes = Snapshots.dueAfter(disk.options(), disk.room().forCalls() ? replayed.snapshotBytes() : 0);
-    boolean due = replayed.bytes() - triedBytes >= dueBytes && !mayLead.getAsBoolean();
+    boolean due = (replayed.bytes() - triedBytes >= dueBytes
+        || replayed.entries() - triedEntries >= Snapshots.MOST_ENTRIES) && !mayLead.getAsBoolean();
     if (due) {
       triedBytes = replayed.bytes();
+      triedEntries = replayed.entries();
     }
     return due;
   }
@@ -47,6 +50,7 @@ public final class FollowerSnapshots {
   public void write() throws IOException {
     if (replayed.whole().getIndex() < 0 || mayLead.getAsBoolean()) {
       triedBytes = 0;
+      triedEntries = 0;
       return;
     }
     SnapshotRun run = new SnapshotRun(disk, replica, Future::succeededFuture, replayed.whole());
@@ -66,6 +70,7 @@ public final class FollowerSnapshots {
       throw new IOException("gave up a snapshot; the log continues without it", written.cause());
     }
     triedBytes = 0; // one that was abandoned is due again after the election
+    triedEntries = 0;
     if (written.succeeded()) {
       replayed.replacedBy(written.result());
     }

@@ -82,6 +82,8 @@ final class SnapshotRun {
   /** Returns the size of the snapshot. */
   Future<Long> run() {
     onWriter(() -> {
+      Runnable releaseFiles = disk.scratch().keepForSnapshot();
+      done.future().onComplete(over -> releaseFiles.run());
       List<StoredRecord> sessions = begin();
       unfinished = disk.files().unfinishedSnapshot(from);
       out = new SnapshotFile.Output(unfinished, from.getTerm(), disk.head());
@@ -164,10 +166,11 @@ final class SnapshotRun {
       out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
     }
     for (Object fact : object.facts()) {
-      byte[] encoded = object.codec() == null ? (byte[]) fact : object.codec().encode(fact);
-      counted += encoded.length + AROUND_FACT;
-      if (hasRoom()) {
-        out.fact(encoded);
+      for (byte[] encoded : object.encode(fact)) {
+        counted += encoded.length + AROUND_FACT;
+        if (hasRoom()) {
+          out.fact(encoded);
+        }
       }
     }
   }

@@ -27,6 +27,12 @@ import org.slf4j.event.Level;
  */
 @ApiStatus.Internal
 public final class Snapshots {
+  /**
+   * Ratis keeps about 200 bytes of heap for each entry of a log. A log that may grow as large as a snapshot with a long
+   * queue would fill the heap with those.
+   */
+  static final long MOST_ENTRIES = Runtime.getRuntime().maxMemory() / 1_024;
+
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
   private static final int REST = 10;
@@ -41,6 +47,7 @@ public final class Snapshots {
   private volatile TermIndex whole; // the last entry that does not end within a record
   private long bytes;
   private long records;
+  private long entries;
   private volatile long snapshotBytes; // the size of the latest snapshot
   private volatile long stored; // the last entry that the queue has written
   private final AtomicBoolean busy = new AtomicBoolean();
@@ -61,6 +68,7 @@ public final class Snapshots {
     this.shortener = shortener;
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
+    entries = replayed.entries();
     grown = bytes > 0;
     Path latest = disk.files().snapshot();
     snapshotBytes = latest == null ? 0 : Files.size(latest);
@@ -94,11 +102,13 @@ public final class Snapshots {
     }
     bytes += batch.entry().length;
     records += batch.records();
+    entries++;
     grown = true;
-    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || records >= disk.options().getSnapshotRecords())
-        && queue.isOpen() && busy.compareAndSet(false, true)) {
+    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || records >= disk.options().getSnapshotRecords()
+        || entries >= MOST_ENTRIES) && queue.isOpen() && busy.compareAndSet(false, true)) {
       bytes = 0;
       records = 0;
+      entries = 0;
       make();
     }
   }

@@ -1,0 +1,222 @@
+package io.holdfast.journal.files;
+
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.Scratch;
+import io.holdfast.journal.write.DiskRoom;
+import io.holdfast.journal.write.JournalThreads;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Scratch files on a disk. A file of facts has each one after its length; the checksum stays in the heap. */
+@ApiStatus.Internal
+public final class ScratchDirectory implements Scratch, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ScratchDirectory.class);
+  private static final long IDLE_SECONDS = 10;
+  private static final String FACTS = "facts";
+
+  private final Path directory;
+  private final long spillBytes;
+  private final DiskRoom room;
+  private final Executor thread;
+  private final AtomicLong names = new AtomicLong();
+  private final AtomicLong factBytes = new AtomicLong();
+  private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
+  private int snapshots; // likewise
+  private boolean closed; // guarded by this
+
+  /** @param directory is created for the first file */
+  ScratchDirectory(Path directory, long spillBytes, DiskRoom room) {
+    this(directory, spillBytes, room, new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(), JournalThreads.named("scratch")));
+  }
+
+  /** @param thread runs one task at a time, in order */
+  public ScratchDirectory(Path directory, long spillBytes, DiskRoom room, Executor thread) {
+    this.directory = directory;
+    this.spillBytes = spillBytes;
+    this.room = room;
+    this.thread = thread;
+  }
+
+  /** For a tool that restores objects without a host. It has no log for which to leave room. */
+  public static ScratchDirectory temporary(Path parent) throws IOException {
+    return new ScratchDirectory(Files.createTempDirectory(parent, ".holdfast-scratch-"),
+        JournalOptions.DEFAULT_SPILL_BYTES, new DiskRoom(() -> Long.MAX_VALUE, () -> 0, 0), Runnable::run);
+  }
+
+  @Override
+  public long spillBytes() {
+    return spillBytes;
+  }
+
+  @Override
+  public Executor thread() {
+    return thread;
+  }
+
+  @Override
+  public long factBytes() {
+    return factBytes.get();
+  }
+
+  @Override
+  public Path newFile(String kind) throws IOException {
+    return path(kind, newNumber());
+  }
+
+  private synchronized long newNumber() throws IOException {
+    if (closed) {
+      throw new IOException("the host is stopping");
+    } else if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
+    return names.incrementAndGet();
+  }
+
+  private Path path(String kind, long number) {
+    return directory.resolve(kind + "-" + number);
+  }
+
+  @Override
+  public void takeRoom(long bytes) throws IOException {
+    if (!room.forLess()) {
+      throw new IOException("the disk is full: " + DiskRoom.megabytes(room.bytes()) + " free");
+    }
+    room.taken(bytes);
+  }
+
+  // ---------------------------------------------------------------- files of facts
+
+  @Override
+  public synchronized FactFile write(List<byte[]> facts) throws IOException {
+    int size = Math.toIntExact(facts.stream().mapToLong(fact -> Integer.BYTES + (long) fact.length).sum());
+    takeRoom(size);
+    ByteBuffer content = ByteBuffer.allocate(size);
+    facts.forEach(fact -> content.putInt(fact.length).put(fact));
+    Written file = new Written(newNumber(), size, checksum(content.array()));
+    factBytes.addAndGet(size);
+    try {
+      Files.write(path(FACTS, file.number), content.array());
+    } catch (IOException e) {
+      file.deleteNow();
+      throw e;
+    }
+    return file;
+  }
+
+  private static long checksum(byte[] bytes) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes);
+    return sum.getValue();
+  }
+
+  /** Deletes no file of facts until the result has run. */
+  public Runnable keepForSnapshot() {
+    synchronized (obsolete) {
+      snapshots++;
+    }
+    return () -> {
+      synchronized (obsolete) {
+        snapshots--;
+        deleteObsolete();
+      }
+    };
+  }
+
+  private void deleteObsolete() {
+    if (snapshots == 0) {
+      obsolete.forEach(file -> thread.execute(file::deleteNow));
+      obsolete.clear();
+    }
+  }
+
+  private final class Written implements FactFile {
+    private final long number;
+    private final int size;
+    private final long sum;
+
+    Written(long number, int size, long sum) {
+      this.number = number;
+      this.size = size;
+      this.sum = sum;
+    }
+
+    @Override
+    public long bytes() {
+      return size;
+    }
+
+    @Override
+    public List<byte[]> read() throws IOException {
+      Path file = path(FACTS, number);
+      byte[] bytes = Files.size(file) == size ? Files.readAllBytes(file) : null;
+      if (bytes == null || checksum(bytes) != sum) {
+        throw new IOException(file + " is damaged");
+      }
+      List<byte[]> facts = new ArrayList<>();
+      for (ByteBuffer content = ByteBuffer.wrap(bytes); content.hasRemaining();) {
+        byte[] fact = new byte[content.getInt()];
+        content.get(fact);
+        facts.add(fact);
+      }
+      return facts;
+    }
+
+    @Override
+    public void delete() {
+      synchronized (obsolete) {
+        obsolete.add(this);
+        deleteObsolete();
+      }
+    }
+
+    private void deleteNow() {
+      try {
+        Files.deleteIfExists(path(FACTS, number));
+        factBytes.addAndGet(-size);
+      } catch (IOException e) {
+        log.warn("a scratch file could not be deleted ({}); the next start tries again", e.toString());
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- the whole directory
+
+  /** Deletes what an earlier process has left. Blocks. */
+  public void empty() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : (Iterable<Path>) files::iterator) {
+        Files.deleteIfExists(file);
+      }
+      Files.deleteIfExists(directory);
+    } catch (NoSuchFileException none) {
+      log.trace("{} does not exist", directory, none);
+    }
+  }
+
+  /** Deletes all files, and makes no more. Blocks. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    try {
+      empty();
+    } catch (IOException e) {
+      log.debug("the next start deletes what is left in {}", directory, e);
+    }
+  }
+}

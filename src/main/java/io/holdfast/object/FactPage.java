@@ -1,0 +1,152 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.Scratch;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.value.References;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Consecutive facts of an object's snapshot: in the heap, in a scratch file, or both. They never change, so the file is
+ * written at most once. They leave the heap only while the file has them and the {@link Pager} does not want them.
+ * Thread-safe.
+ */
+@ApiStatus.Internal
+public final class FactPage {
+  final long heapBytes;
+  /** Its latest read. Belongs to the pager. */
+  Future<Void> reading;
+
+  private final FactCodec codec;
+  private final int size;
+  private final long weight;
+  private volatile List<?> facts; // null while only the file has them
+  private Scratch.FactFile file; // null until it is written
+  private Set<String> references; // likewise
+  private boolean isWanted = true;
+  private boolean isFree;
+
+  FactPage(List<?> facts, long heapBytes, FactCodec codec) {
+    this.facts = facts;
+    this.heapBytes = heapBytes;
+    this.codec = codec;
+    size = facts.size();
+    weight = facts.stream().mapToLong(fact -> codec.weigh(fact, Integer.MAX_VALUE)).sum();
+  }
+
+  /** About what its facts take while they are in the heap. */
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /** See {@link FactCodec#weigh}. */
+  public long weight() {
+    return weight;
+  }
+
+  /** Null if they are not in the heap. They may leave it at any time; operations use {@link Pager#read}. */
+  public List<?> factsInHeap() {
+    return facts;
+  }
+
+  /** The size of its file; 0 if it has none. */
+  public synchronized long fileBytes() {
+    return file == null ? 0 : file.bytes();
+  }
+
+  /**
+   * For the snapshot of a page that is not in the heap. Neither argument may change afterwards.
+   *
+   * @param present the positions of the facts that count
+   * @param changed facts that take the place of others, by position
+   */
+  public synchronized FactsOnDisk onDisk(BitSet present, Map<Integer, ?> changed) {
+    Set<String> names = references;
+    if (!changed.isEmpty()) {
+      names = referencesOf(changed.values());
+      names.addAll(references);
+    }
+    return new Selection(file, present, changed, codec, names, weight * (present.cardinality() - changed.size()) / size
+        + changed.values().stream().mapToLong(fact -> codec.weigh(fact, Integer.MAX_VALUE)).sum());
+  }
+
+  private record Selection(Scratch.FactFile file, BitSet present, Map<Integer, ?> changed, FactCodec codec,
+      Set<String> references, long weight) implements FactsOnDisk {
+    @Override
+    public List<byte[]> read() throws IOException {
+      List<byte[]> all = file.read();
+      return present.stream().mapToObj(i -> changed.containsKey(i) ? codec.encode(changed.get(i)) : all.get(i))
+          .toList();
+    }
+  }
+
+  private Set<String> referencesOf(Iterable<?> some) {
+    Set<String> names = new HashSet<>();
+    some.forEach(fact -> References.in(codec.toValue(fact).parts(), found -> names.add(found.name())));
+    return names;
+  }
+
+  // ---------------------------------------------------------------- between heap and disk
+
+  synchronized void want(boolean now) {
+    isWanted = now;
+    if (!isWanted && file != null) {
+      facts = null;
+    }
+  }
+
+  /** Whether only a write keeps it from leaving the heap. */
+  synchronized boolean awaitsWrite() {
+    return !isWanted && !isFree && file == null;
+  }
+
+  /** Blocks. */
+  void write(Scratch scratch) throws IOException {
+    List<?> all = facts;
+    if (awaitsWrite()) {
+      written(Set.copyOf(referencesOf(all)), scratch.write(all.stream().map(codec::encode).toList()));
+    }
+  }
+
+  private synchronized void written(Set<String> names, Scratch.FactFile to) {
+    references = names;
+    file = to;
+    want(isWanted);
+    if (isFree) {
+      file.delete();
+    }
+  }
+
+  /** Brings the facts into the heap, if they are still wanted. Blocks. */
+  void load() throws IOException {
+    Scratch.FactFile from = fileToLoad();
+    if (from != null) {
+      loaded(from.read().stream().map(codec::decode).toList());
+    }
+  }
+
+  private synchronized Scratch.FactFile fileToLoad() {
+    return isWanted && facts == null ? file : null;
+  }
+
+  private synchronized void loaded(List<?> read) {
+    if (isWanted) {
+      facts = read;
+    }
+  }
+
+  synchronized void free() {
+    if (!isFree && file != null) {
+      file.delete();
+    }
+    isFree = true;
+    want(false);
+  }
+}

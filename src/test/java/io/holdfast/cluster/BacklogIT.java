@@ -1,0 +1,144 @@
+package io.holdfast.cluster;
+
+import static io.holdfast.cluster.Calls.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts from the launcher, with default settings, hold a queue of several times their heap. */
+@LongTest
+@ExtendWith(HostLogs.class)
+class BacklogIT {
+  private static final int JOB_BYTES = 10_000;
+  private static final String SINGLE = HostJvm.SHORT_LIVED + " -Xmx96m";
+  private static final String VOTER = HostJvm.SHORT_LIVED + " -Xmx128m -Dhazelcast.partition.count=13 "
+      + "-Dholdfast.test.electionTimeoutMs=3000";
+  private static final int JOBS = 30_000;
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final NumberedJobs jobs = new NumberedJobs(JOB_BYTES);
+  private final List<HostProcess> hosts = new ArrayList<>();
+
+  @AfterEach
+  void end() throws Exception {
+    hosts.forEach(HostProcess::close);
+    hosts.forEach(HostProcess::awaitEnd);
+    await(vertx.close(), "the end of the clients");
+  }
+
+  private static SharedQueue<String> queue(SharedObjects client) {
+    return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
+  }
+
+  private HostProcess single(String name) {
+    hosts.add(new HostProcess(directory.resolve(name),
+        List.of("--bridge", "127.0.0.1:0", "--python", "off", "--http", "127.0.0.1:0")).byLauncher(SINGLE));
+    return hosts.get(hosts.size() - 1);
+  }
+
+  private SharedObjects connect(JsonObject ready) throws Exception {
+    return await(SharedObjects.connect(vertx, ready.getString("bridge"), HostProcess.KEY), "a connection");
+  }
+
+  private void journal(String command, HostProcess host) throws Exception {
+    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", SINGLE),
+        List.of(HostProcess.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
+      HoldfastProcess.Ended ended = tool.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+    }
+  }
+
+  private static double bytesInMetrics(JsonObject ready) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ready.getString("http") + "/metrics"))
+        .header("Authorization", "Bearer " + HostProcess.KEY).version(HttpClient.Version.HTTP_1_1).build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofLines()).body()
+        .filter(line -> line.startsWith("holdfast_queues_on_disk_bytes"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
+  }
+
+  @Test
+  void aBacklogOutlivesAKillAnExportAndAnImport() throws Exception {
+    HostProcess host = single("first");
+    JsonObject ready = host.start().awaitReady();
+    SharedObjects client = connect(ready);
+    jobs.put(queue(client), JOBS);
+    Value onDisk = await(client.describe("jobs"), "its description").entries().get(Value.of("items_on_disk"));
+    assertThat(((IntValue) onDisk).value()).isGreaterThan(JOBS * 9 / 10);
+    assertThat(bytesInMetrics(ready)).isGreaterThan(0.9 * JOBS * JOB_BYTES);
+
+    SharedQueue<String> from = queue(client);
+    SharedQueue<String> to = client.queue("moved", String.class);
+    int moved = 400; // more than the heap has of them
+    await(client.together(calls -> {
+      for (int i = 0; i < moved; i++) {
+        calls.of(to).put(calls.result(calls.of(from).get()));
+      }
+    }), "a batch over two queues");
+    jobs.take(to, moved);
+    await(client.close(), "the end of the session");
+    host.kill();
+
+    SharedObjects next = connect(host.start().awaitReady());
+    jobs.take(queue(next), 1_000);
+    await(next.close(), "the end of the session");
+    host.stop();
+    assertThat(host.data().resolve("journal/scratch")).doesNotExist();
+
+    HostProcess copy = single("copy");
+    journal("export", host);
+    journal("import", copy);
+    SharedQueue<String> imported = queue(connect(copy.start().awaitReady()));
+    jobs.take(imported, jobs.waiting());
+    assertThat(await(imported.size(), "its size")).isZero();
+  }
+
+  @Test
+  @StartsCluster
+  void aBacklogGoesToAVoterThatWasAwayAndFromLeaderToLeader() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      cluster.add(3, "--expect", "3").forEach(place -> hosts.add(place.host().byLauncher(VOTER)));
+      cluster.startAll();
+      HostProcess first = cluster.owner();
+      HostProcess late = cluster.others().get(0);
+      HostProcess third = cluster.others().get(1);
+      SharedObjects client = cluster.connect(vertx, first);
+      jobs.put(queue(client), 100);
+      late.kill();
+      jobs.put(queue(client), JOBS);
+
+      late.start().awaitReady(); // the log was shortened, so it gets a snapshot
+      third.kill();
+      jobs.take(queue(client), 1_000); // which needs the late one for its quorum
+      for (HostProcess next : List.of(late, first)) { // the first one has to replay everything
+        await(client.host().clusterMove(java.util.Optional.of(cluster.placeOf(next).cluster())), "a move");
+        jobs.take(queue(client), 1_000);
+      }
+      jobs.take(queue(client), jobs.waiting());
+      assertThat(cluster.logs()).doesNotContain("OutOfMemory");
+    }
+  }
+}
