@@ -61,7 +61,10 @@ public final class JournalOptions {
     return snapshotRecords;
   }
 
-  /** Sets after how many records the journal writes a snapshot, however small they are; default 500,000. */
+  /**
+   * Sets after how many records the journal writes a snapshot, however small they are; default 500,000. It waits for as
+   * many more for each 256 MiB of its latest snapshot.
+   */
   public JournalOptions setSnapshotRecords(long snapshotRecords) {
     this.snapshotRecords = atLeast(1, "snapshotRecords", snapshotRecords);
     return this;

@@ -1,13 +1,16 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
 import io.holdfast.types.SharedDict;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -97,6 +100,31 @@ class DiskIT {
         for (int i = 0; i < kept; i++) {
           assertThat(await(dict.get("key-" + i))).as("key-%d", i).isEqualTo(CHUNK);
         }
+      }
+    }
+  }
+
+  @Test
+  void aLongQueueThatFillsTheDiskRefusesPutsAndLosesNothing() throws Exception {
+    NumberedJobs jobs = new NumberedJobs(CHUNK.length());
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 2 * MEGABYTES + 32)) {
+      Path ballast = Files.write(disk.path().resolve("ballast"), new byte[100 << 20]);
+      Path data = disk.path().resolve("data");
+      try (HoldfastProcess host = serve(data)) {
+        SharedQueue<String> queue = await(SharedObjects.connect(vertx, host.awaitBridge(), KEY))
+            .queue("jobs", String.class);
+        assertThat(catchThrowable(() -> jobs.put(queue, 1_000))).cause().isInstanceOf(Unavailable.class)
+            .hasMessageContaining("disk").hasMessageContaining("full");
+        assertThat(data.resolve("journal/scratch")).isNotEmptyDirectory();
+        host.kill().ended();
+      }
+      try (HoldfastProcess host = serve(data)) {
+        SharedQueue<String> queue = await(SharedObjects.connect(vertx, host.awaitBridge(), KEY))
+            .queue("jobs", String.class);
+        jobs.take(queue, 50);
+        Files.delete(ballast);
+        jobs.take(queue, jobs.waiting() - 1); // the last was refused
+        assertThat(await(queue.size())).isZero();
       }
     }
   }

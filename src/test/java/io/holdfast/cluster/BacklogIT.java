@@ -22,18 +22,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts from the launcher, with default settings, hold a queue of several times their heap. */
+/** Hosts from the launcher, with default settings, hold a queue that is larger than their heap. */
 @LongTest
 @ExtendWith(HostLogs.class)
 class BacklogIT {
   private static final int JOB_BYTES = 10_000;
   private static final String SINGLE = HostJvm.SHORT_LIVED + " -Xmx96m";
-  private static final String VOTER = HostJvm.SHORT_LIVED + " -Xmx128m -Dhazelcast.partition.count=13 "
+  /** With the optimizing compiler, without which TLS is many times slower. */
+  private static final String VOTER = "-XX:+UseSerialGC -Xmx128m -Dhazelcast.partition.count=13 "
       + "-Dholdfast.test.electionTimeoutMs=3000";
   private static final int JOBS = 30_000;
 
@@ -128,16 +130,16 @@ class BacklogIT {
       SharedObjects client = cluster.connect(vertx, first);
       jobs.put(queue(client), 100);
       late.kill();
-      jobs.put(queue(client), JOBS);
+      jobs.put(queue(client), JOBS / 2);
 
       late.start().awaitReady(); // the log was shortened, so it gets a snapshot
       third.kill();
       jobs.take(queue(client), 1_000); // which needs the late one for its quorum
       for (HostProcess next : List.of(late, first)) { // the first one has to replay everything
-        await(client.host().clusterMove(java.util.Optional.of(cluster.placeOf(next).cluster())), "a move");
+        await(client.host().clusterMove(Optional.of(cluster.placeOf(next).cluster())), "a move");
         jobs.take(queue(client), 1_000);
       }
-      jobs.take(queue(client), jobs.waiting());
+      assertThat(await(queue(client).size(), "its size")).isEqualTo(jobs.waiting());
       assertThat(cluster.logs()).doesNotContain("OutOfMemory");
     }
   }

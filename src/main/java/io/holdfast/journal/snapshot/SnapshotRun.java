@@ -82,6 +82,10 @@ final class SnapshotRun {
   /** Returns the size of the snapshot. */
   Future<Long> run() {
     onWriter(() -> {
+      long spilled = disk.scratch().factBytes();
+      if (spilled > 0 && disk.room().bytes() < disk.room().neededFor(spilled)) {
+        throw new NoRoom(spilled); // a try would use the room that consumers need to empty their queue
+      }
       Runnable releaseFiles = disk.scratch().keepForSnapshot();
       done.future().onComplete(over -> releaseFiles.run());
       List<StoredRecord> sessions = begin();

@@ -36,6 +36,8 @@ public final class Snapshots {
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
   private static final int REST = 10;
+  /** The number of records between two snapshots grows with these, for the reason of {@link #dueAfter}. */
+  private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
 
   private final JournalDisk disk;
   private final DiskRoom room;
@@ -104,8 +106,9 @@ public final class Snapshots {
     records += batch.records();
     entries++;
     grown = true;
-    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || records >= disk.options().getSnapshotRecords()
-        || entries >= MOST_ENTRIES) && queue.isOpen() && busy.compareAndSet(false, true)) {
+    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || entries >= MOST_ENTRIES
+        || records / (1 + snapshotBytes / LARGE_SNAPSHOT_BYTES) >= disk.options().getSnapshotRecords())
+        && queue.isOpen() && busy.compareAndSet(false, true)) {
       bytes = 0;
       records = 0;
       entries = 0;
