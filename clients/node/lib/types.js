@@ -1,6 +1,7 @@
 'use strict';
 const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
+const { WHOLE_READS, inPages } = require('./pages.js');
 const { CALL, Operation, SharedObject } = require('./shared-object.js');
 
 /** `put_nowait` is `putNowait`, as in the Java client. */
@@ -14,6 +15,17 @@ for (const [type, operations] of Object.entries(TYPES)) {
     const operation = new Operation(name, parameters === '' ? [] : parameters.split(' '));
     define(type, camel(name), function call(...given) {
       return this[CALL](operation, given);
+    });
+  }
+}
+
+for (const [type, names] of Object.entries(WHOLE_READS)) {
+  for (const name of names) {
+    const atOnce = PROXIES[type].prototype[name];
+    define(type, name, function read(...given) {
+      const answer = atOnce.apply(this, given);
+      const isInBatch = Object.hasOwn(this, CALL);
+      return isInBatch ? answer : answer.catch((failure) => inPages(this, type, name, failure));
     });
   }
 }

@@ -2,7 +2,8 @@
 import asyncio
 from typing import Any, Callable, Coroutine, Generator, Optional, Tuple, TypeVar
 
-from .errors import HoldfastError, NoSuchObject, ObjectGone
+from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
+from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
 from .proxy import HOST_PREFIX, MOST_MADE, Asked, Life, say_why
 from .values import Reference, encoded
@@ -47,12 +48,12 @@ class Proxy:
         return self
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
-        return self._run(op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail)
+        return self._run(op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail, args)
 
     def _send(self, op: str, arguments: str) -> Answer[Any]:
         return self._run(op, '","args":' + arguments + self._tail)
 
-    async def _run(self, op: str, rest: str, tries: int = MOST_MADE) -> Any:
+    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
         if self._making is not None:
             self._found(await self._making())
         line, call = self._line, Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
@@ -67,10 +68,21 @@ class Proxy:
         except (NoSuchObject, ObjectGone) as error:
             if not tries or not await self._made_again(op, error):
                 raise
-            return await self._run(op, rest, tries - 1)
+            return await self._run(op, rest, args, tries - 1)
+        except TooLarge as refusal:
+            return await self._in_pages(Pages(self._at.type, op, args, refusal))
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result
+
+    async def _in_pages(self, pages: Pages) -> Any:
+        one = pinned(self)
+        for call in iter(pages.next_call, None):
+            try:
+                pages.answered(await one._call(*call))
+            except HoldfastError as error:
+                pages.failed(error)
+        return pages.whole()
 
     async def _made_again(self, op: str, error: HoldfastError) -> bool:
         """The object is not there. @return whether it is again, and the call has not run"""

@@ -7,8 +7,9 @@ import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown, came_late
+from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown, came_late
 from .keys import key_of
+from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
 from .sync import Connection
 from .values import Opener, Reference, encoded
@@ -103,7 +104,19 @@ class Proxy:
         set_(self, "_asked", None)
 
     def _call(self, op: str, *args: Any) -> Any:
-        return self._send(op, encoded(args) if args else "")
+        try:
+            return self._send(op, encoded(args) if args else "")
+        except TooLarge as refusal:
+            return self._in_pages(Pages(self._at.type, op, args, refusal))
+
+    def _in_pages(self, pages: Pages) -> Any:
+        one = pinned(self)
+        for call in iter(pages.next_call, None):
+            try:
+                pages.answered(one._call(*call))
+            except HoldfastError as error:
+                pages.failed(error)
+        return pages.whole()
 
     def _send(self, op: str, arguments: str, tries: int = MOST_MADE) -> Any:
         rest = '","args":' + arguments + self._tail if arguments else '"' + self._tail

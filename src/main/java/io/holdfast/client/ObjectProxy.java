@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
@@ -103,6 +104,15 @@ final class ObjectProxy implements InvocationHandler {
     };
   }
 
+  private Future<Object> inPages(OperationModel operation, Throwable failure) {
+    if (!(failure instanceof TooLarge)) {
+      return Future.failedFuture(failure);
+    }
+    Reference one = reference.pinned();
+    return new PagedRead(model.name(), operation.name(), page -> calls.call(one, model.name(), PagedRead.OPERATION,
+        page, holder, terms, Wait.none(), false, null)).after(failure).map(operation.resultReader());
+  }
+
   private Future<?> call(OperationModel operation, Object[] arguments) {
     Arguments values;
     int wait = operation.waitParameter();
@@ -120,7 +130,8 @@ final class ObjectProxy implements InvocationHandler {
         holder, terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
         operation.answersWithData() ? operation.converter() : null), operation.resultReader());
     if (hold == null) {
-      return call.get();
+      return arguments == null && PagedRead.mayReplace(operation.name())
+          ? call.get().recover(failure -> inPages(operation, failure)) : call.get();
     }
     return switch (operation.name()) {
       case "lost" -> hold.lost((Long) arguments[0], call, calls.promise());

@@ -3,6 +3,7 @@ package io.holdfast.client;
 import io.holdfast.client.blocking.BlockingViews;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
@@ -444,8 +445,20 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
+    Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline);
+    return !PagedRead.mayReplace(operation) ? whole : CallFutures.of(whole.recover(failure ->
+        failure instanceof TooLarge ? inPages(object, operation, deadline, failure) : Future.failedFuture(failure)));
+  }
+
+  private Future<Value> inPages(String object, String operation, long deadline, Throwable failure) {
+    return host.find(object).compose(found -> new PagedRead(found.type(), operation,
+        page -> call(new CallTarget(object, found.incarnation()), PagedRead.OPERATION, page, deadline)).after(failure),
+        notFound -> Future.failedFuture(failure));
+  }
+
+  private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline) {
     Promise<Object> promise = calls.promise(terms);
-    calls.send(CallTarget.of(object), CallRequest.plain(operation, arguments, false, unnamed, deadline,
+    calls.send(target, CallRequest.plain(operation, arguments, false, unnamed, deadline,
         Origin.current(), calls.trace(null, operation, promise), promise));
     return CallFutures.map(promise.future(), Value.class::cast);
   }

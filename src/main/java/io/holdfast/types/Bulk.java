@@ -2,11 +2,17 @@ package io.holdfast.types;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Limits the values of one answer, by number and so that they fit a frame. The first value always fits, so a caller
@@ -59,6 +65,25 @@ final class Bulk {
       throw new TooLarge("repeat returns at most " + (HEAVIEST_MADE >> 20) + " MiB of items, with 8 bytes for each and "
           + "what it holds; use repeat_in_place for more, or repeat the items at the caller");
     }
+  }
+
+  /**
+   * The answer of {@code range_before}.
+   *
+   * @param backFrom the item at an offset and all before it, backwards
+   */
+  static TupleValue before(Optional<Integer> offset, int most, int size, IntFunction<Stream<Value>> backFrom) {
+    Bulk room = new Bulk(most);
+    int end = Math.min(offset.orElse(size), size);
+    if (end < 0) {
+      throw new BadArguments("'offset' is 0 or more, not " + end);
+    }
+    List<Value> page = new ArrayList<>();
+    if (end > 0) {
+      backFrom.apply(end - 1).takeWhile(room::admits).forEachOrdered(page::add);
+    }
+    Collections.reverse(page);
+    return Value.tuple(Value.of(end - page.size()), new ListValue(page));
   }
 
   /** Returns true, and counts the value, if it fits. */

@@ -412,6 +412,12 @@ final class DictObject extends Nestable<DictFact> implements SharedDict<Value, V
     return Future.succeededFuture(page(entries.after(require(key), 0), most));
   }
 
+  @Override
+  public Future<TupleValue> rangeBefore(Optional<Integer> offset, int most, boolean keysOnly) {
+    return Future.succeededFuture(Bulk.before(offset, most, entries.size(), last -> entries.backFrom(last)
+        .mapToObj(entry -> keysOnly ? entries.key(entry) : Value.tuple(entries.key(entry), entries.value(entry)))));
+  }
+
   private List<TupleValue> page(int first, int most) {
     Bulk room = new Bulk(most);
     return entries.from(first).mapToObj(entry -> Value.tuple(entries.key(entry), entries.value(entry)))

@@ -74,8 +74,7 @@ final class DictState {
 
   /** The facts that give this state. */
   Stream<DictFact> snapshot() {
-    Stream.Builder<DictFact> facts = Stream.builder();
-    entries.forEach((key, value) -> facts.add(DictFact.stored(key, value, lives.lastsMs(key))));
-    return facts.build();
+    return entries.from(entries.after(-1, 0))
+        .mapToObj(at -> DictFact.stored(entries.key(at), entries.value(at), lives.lastsMs(entries.key(at))));
   }
 }

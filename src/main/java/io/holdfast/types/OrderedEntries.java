@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
  */
 final class OrderedEntries {
   private static final int SMALLEST = 8;
+  private static final int BLOCK = 4_096;
 
   private Value[] keys; // null where an entry was removed
   private Value[] values; // null in a set
@@ -36,6 +37,7 @@ final class OrderedEntries {
   private int[] table; // number of an entry + 1; 0 is free. Twice as long as the arrays, so always half empty
   private int end; // the entries stand below it
   private int size;
+  private int[] inBlock; // how many entries each block has; null until an offset is sought among gaps
   private final UndoLog undos;
 
   /** Entries with values. */
@@ -66,6 +68,7 @@ final class OrderedEntries {
     values = values == null ? null : new Value[capacity];
     hashes = new int[capacity];
     table = new int[2 * capacity];
+    inBlock = null;
   }
 
   int size() {
@@ -107,7 +110,26 @@ final class OrderedEntries {
     if (place < 0) {
       throw new BadArguments("'offset' is 0 or more, not " + place);
     }
-    return place >= size ? -1 : size == end ? place : after(-1, place);
+    return place >= size ? -1 : size == end ? place : amongGaps(place);
+  }
+
+  /** Skips whole blocks. Counting from the first entry for each page would make a walk quadratic. */
+  private int amongGaps(int place) {
+    if (inBlock == null) {
+      inBlock = new int[keys.length / BLOCK + 1];
+      from(after(-1, 0)).forEach(entry -> inBlock[entry / BLOCK]++);
+    }
+    int block = 0;
+    int left = place;
+    while (left >= inBlock[block]) {
+      left -= inBlock[block++];
+    }
+    return after(block * BLOCK - 1, left);
+  }
+
+  /** The numbers of the entry at this offset and of all before it, backwards. */
+  IntStream backFrom(int place) {
+    return IntStream.iterate(at(place), entry -> entry >= 0, entry -> entry - 1).filter(entry -> keys[entry] != null);
   }
 
   /** The number of the next entry after skipping this many; -1 if there is none. */
@@ -163,7 +185,14 @@ final class OrderedEntries {
     hashes[entry] = key.hashCode();
     enter(entry);
     end = Math.max(end, entry + 1);
-    size++;
+    count(entry, 1);
+  }
+
+  private void count(int entry, int more) {
+    size += more;
+    if (inBlock != null) {
+      inBlock[entry / BLOCK] += more;
+    }
   }
 
   private void enter(int entry) {
@@ -191,7 +220,7 @@ final class OrderedEntries {
     free(slotOf(entry));
     keys[entry] = null;
     write(entry, null);
-    size--;
+    count(entry, -1);
     while (end > 0 && keys[end - 1] == null) {
       end--;
     }
@@ -260,6 +289,7 @@ final class OrderedEntries {
         values = oldValues;
         hashes = oldHashes;
         table = oldTable;
+        inBlock = null;
         end = oldEnd;
         size = oldSize;
       });

@@ -3,12 +3,15 @@ package io.holdfast.types;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Ordering;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The operations that a list and an array share. They return copies, because the reply is written later and perhaps on
@@ -101,6 +104,12 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
 
   /** What CPython says when {@code index} finds nothing. */
   abstract String notFound(Value item);
+
+  @Override
+  public Future<TupleValue> rangeBefore(Optional<Integer> offset, int most) {
+    return Future.succeededFuture(Bulk.before(offset, most, items().size(),
+        last -> IntStream.iterate(last, place -> place >= 0, place -> place - 1).mapToObj(items()::get)));
+  }
 
   @Override
   public Future<Integer> count(Value item) {

@@ -3,9 +3,11 @@ package io.holdfast.types;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a list and an array have in common. Indexes count from 0, negative ones from the end. Slice bounds may be None,
@@ -69,6 +71,11 @@ public interface SequenceOperations<V> {
   @Operation(value = "Returns the items of the slice start:stop:step, as a list. Use it to read many items in pages.",
       reads = true, python = {"__getitem__", "__iter__"})
   Future<List<V>> getSlice(@Default("null") Value start, @Default("null") Value stop, @Default("null") Value step);
+
+  @Operation(value = "Returns a page of up to most items that ends before this offset, or the last page, as a "
+      + "tuple of the page's offset and a list. Clients call it by themselves when the whole does not fit a frame.",
+      reads = true)
+  Future<TupleValue> rangeBefore(@Default("null") Optional<Integer> offset, @Default("1000") int most);
 
   @Operation(value = "Replaces the slice start:stop:step. With a step of 1 or null, any number of items can take its "
       + "place; otherwise fails with ValueError unless there are as many items as the slice has. Items are what extend "

@@ -9,11 +9,13 @@ import io.holdfast.value.Iteration;
 import io.holdfast.value.Ordering;
 import io.holdfast.value.Repr;
 import io.holdfast.value.SetValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -158,6 +160,12 @@ final class SetObject extends Nestable<SetObject.SetFact> implements SharedSet<V
     Bulk room = new Bulk(most);
     return Future.succeededFuture(
         entries.from(entries.at(offset)).mapToObj(entries::key).takeWhile(room::admits).toList());
+  }
+
+  @Override
+  public Future<TupleValue> rangeBefore(Optional<Integer> offset, int most) {
+    return Future.succeededFuture(Bulk.before(offset, most, entries.size(),
+        last -> entries.backFrom(last).mapToObj(entries::key)));
   }
 
   @Override
@@ -429,7 +437,7 @@ final class SetObject extends Nestable<SetObject.SetFact> implements SharedSet<V
 
   @Override
   protected Stream<SetFact> snapshot() {
-    return entries.keys().stream().map(Added::new);
+    return entries.from(entries.after(-1, 0)).mapToObj(entries::key).map(Added::new);
   }
 
   @Override

@@ -162,6 +162,13 @@ public interface SharedDict<K, V> extends PathOperations {
       + "last page.", reads = true)
   Future<List<TupleValue>> rangeAfter(K key, @Default("1000") int most);
 
+  @Operation(value = "Returns a page of up to most entries that ends before this offset, or the last page, as a "
+      + "tuple of the page's offset and a list. The list has tuples of key and value, or with keys_only the keys. "
+      + "Clients call it by themselves when the whole does not fit a frame.",
+      reads = true)
+  Future<TupleValue> rangeBefore(@Default("null") Optional<Integer> offset, @Default("1000") int most,
+      @Default("false") boolean keysOnly);
+
   @Operation("Sets the entry to be removed after ttl_ms milliseconds, replacing any earlier time. Returns true if the "
       + "dict has the key.")
   Future<Boolean> expire(K key, long ttlMs);

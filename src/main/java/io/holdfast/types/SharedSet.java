@@ -4,9 +4,11 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.value.SetValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A set with the operations of Python's. Any value that Python can hash can be a member, and members are equal as in
@@ -65,6 +67,11 @@ public interface SharedSet<V> {
       + "10,000, and fewer if they are large, so that the answer fits a frame. Removing a member moves later ones up "
       + "by one.", reads = true)
   Future<List<V>> range(@Default("0") int offset, @Default("1000") int most);
+
+  @Operation(value = "Returns a page of up to most members that ends before this offset, or the last page, as a "
+      + "tuple of the page's offset and a list. Clients call it by themselves when the whole does not fit a frame.",
+      reads = true)
+  Future<TupleValue> rangeBefore(@Default("null") Optional<Integer> offset, @Default("1000") int most);
 
   @Operation(value = "Adds the members of all others.", python = "update", grows = true)
   Future<Void> update(@Default("[]") List<Value> others);
