@@ -102,6 +102,12 @@ export interface SharedArray extends SharedObject {
    */
   pop(index?: unknown): Promise<any>;
 
+  /**
+   * Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
+   * offset and a list. Clients call it by themselves when the whole does not fit a frame.
+   */
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
+
   /** Removes the first item that equals this one. Fails with ValueError if there is none. */
   remove(item: unknown): Promise<void>;
 
@@ -367,6 +373,13 @@ export interface SharedDict<K = any, V = any> extends SharedObject {
    */
   rangeAfter(key: K, most?: Integer): Promise<([K, V])[]>;
 
+  /**
+   * Returns a page of up to most entries that ends before this offset, or the last page, as a tuple of the page's
+   * offset and a list. The list has tuples of key and value, or with keys_only the keys. Clients call it by
+   * themselves when the whole does not fit a frame.
+   */
+  rangeBefore(offset?: Integer | null, most?: Integer, keysOnly?: boolean): Promise<[K, V]>;
+
   /** Removes the key if its value equals the expected one. Returns true if it did. */
   removeIf(key: K, expected: V): Promise<boolean>;
 
@@ -592,6 +605,12 @@ export interface SharedList<V = any> extends SharedObject {
    * index.
    */
   pop(index?: unknown): Promise<V>;
+
+  /**
+   * Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
+   * offset and a list. Clients call it by themselves when the whole does not fit a frame.
+   */
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
 
   /** Removes the first item that equals this one. Fails with ValueError if there is none. */
   remove(item: V): Promise<void>;
@@ -1466,6 +1485,12 @@ export interface SharedSet<V = any> extends SharedObject {
    * fewer if they are large, so that the answer fits a frame. Removing a member moves later ones up by one.
    */
   range(offset?: Integer, most?: Integer): Promise<V[]>;
+
+  /**
+   * Returns a page of up to most members that ends before this offset, or the last page, as a tuple of the page's
+   * offset and a list. Clients call it by themselves when the whole does not fit a frame.
+   */
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
 
   /** Removes the member. Fails with KeyError if the set does not have it. */
   remove(member: V): Promise<void>;

@@ -188,3 +188,21 @@ test('an error shows who made the call', async () => {
   })().catch((thrown) => thrown);
   assert.match(error.stack, /^Empty: nothing to take\n[^]*caller/);
 });
+
+test('a member that two pages have comes once, and a small set takes one call', async () => {
+  answers.members = [1];
+  assert.deepEqual(await holdfast.set('seen').members(), [1]);
+  assert.deepEqual(calls.map(({ op }) => op), ['create', 'members']);
+  answers.members = new errors.TooLarge('it does not fit');
+  const twice = { $bytes: 'YQ==' };
+  answers.range_before = ({ args }) => ({ $tuple: args[0] === null ? [2, [twice, 3]] : [0, [1, twice]] });
+  assert.deepEqual(await holdfast.set('seen').members(), [1, Buffer.from('a'), 3]);
+});
+
+test('a read stays too large if the host has no pages, or one item does not fit', async () => {
+  answers.copy = new errors.TooLarge('it does not fit');
+  answers.range_before = new errors.NoSuchOperation('unknown');
+  await assert.rejects(holdfast.list('log').copy(), { code: 'TooLarge', message: /upgrade the host/ });
+  answers.range_before = new errors.TooLarge('one item');
+  await assert.rejects(holdfast.list('log').copy(), { code: 'TooLarge', message: /one item/ });
+});

@@ -279,6 +279,11 @@ class ArrayOperations(ObjectOperations):
         index."""
         return self._call("pop", index)
 
+    def range_before(self, offset: Optional[int] = None, most: int = 1000) -> Tuple[Any, ...]:
+        """Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
+        offset and a list. Clients call it by themselves when the whole does not fit a frame."""
+        return self._call("range_before", offset, most)
+
     def remove(self, item: Any) -> None:
         """Removes the first item that equals this one. Fails with ValueError if there is none."""
         return self._call("remove", item)
@@ -590,6 +595,12 @@ class DictOperations(ObjectOperations, Generic[K, V]):
         pass the last key of each page. An entry that stays the whole time comes exactly once, and new entries come at
         the end. Fails with KeyError if the key was removed meanwhile: pass another key of the last page."""
         return self._call("range_after", key, most)
+
+    def range_before(self, offset: Optional[int] = None, most: int = 1000, keys_only: bool = False) -> Tuple[Any, ...]:
+        """Returns a page of up to most entries that ends before this offset, or the last page, as a tuple of the page's
+        offset and a list. The list has tuples of key and value, or with keys_only the keys. Clients call it by
+        themselves when the whole does not fit a frame."""
+        return self._call("range_before", offset, most, keys_only)
 
     def remove_if(self, key: K, expected: V) -> bool:
         """Removes the key if its value equals the expected one. Returns true if it did."""
@@ -1018,6 +1029,11 @@ class ListOperations(ObjectOperations, Generic[V]):
         """Removes and returns the item at the index, by default the last. Fails with IndexError if there is no such
         index."""
         return self._call("pop", index)
+
+    def range_before(self, offset: Optional[int] = None, most: int = 1000) -> Tuple[Any, ...]:
+        """Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
+        offset and a list. Clients call it by themselves when the whole does not fit a frame."""
+        return self._call("range_before", offset, most)
 
     def remove(self, item: V) -> None:
         """Removes the first item that equals this one. Fails with ValueError if there is none."""
@@ -1802,6 +1818,11 @@ class SetOperations(ObjectOperations, Generic[V]):
         """Returns members from this offset on, up to most; an empty list after the last. Returns at most 10,000, and
         fewer if they are large, so that the answer fits a frame. Removing a member moves later ones up by one."""
         return self._call("range", offset, most)
+
+    def range_before(self, offset: Optional[int] = None, most: int = 1000) -> Tuple[Any, ...]:
+        """Returns a page of up to most members that ends before this offset, or the last page, as a tuple of the page's
+        offset and a list. Clients call it by themselves when the whole does not fit a frame."""
+        return self._call("range_before", offset, most)
 
     def remove(self, member: V) -> None:
         """Removes the member. Fails with KeyError if the set does not have it."""

@@ -84,7 +84,7 @@ class _Later(Proxy):
 
     __slots__ = ()
 
-    def _run(self, op: str, rest: str, tries: int = 0) -> Any:
+    def _run(self, op: str, rest: str, args: Any = (), tries: int = 0) -> Any:
         call = Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         return self._pipeline._sent(self._line, call)  # type: ignore[attr-defined]
 

@@ -41,6 +41,21 @@ class OrderedEntriesTest {
   }
 
   @Test
+  void offsetsAreFoundAmongGapsWhileEntriesComeAndGo() {
+    Random random = Seeds.random(1);
+    for (int round = 0; round < 40; round++) {
+      for (int i = 0; i < 2_000; i++) {
+        put(Value.of(random.nextInt(30_000)), Value.none());
+        remove(Value.of(random.nextInt(30_000)));
+      }
+      List<Value> keys = List.copyOf(model.keySet());
+      for (int place = keys.size() - 1; place >= 0; place -= 97) {
+        assertThat(entries.key(entries.at(place))).isEqualTo(keys.get(place));
+      }
+    }
+  }
+
+  @Test
   void isAMapInOrderOfInsertionWhateverIsDoneToIt() {
     for (int seed = 0; seed < 20; seed++) {
       Random random = Seeds.random(seed);
