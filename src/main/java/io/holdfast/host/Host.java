@@ -13,6 +13,7 @@ import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.monitor.HeapGuard;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.monitor.JournalMeter;
+import io.holdfast.host.monitor.LargestObjects;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.KnownTypes;
@@ -185,7 +186,8 @@ public final class Host implements Shareable {
     QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
-        rates, () -> notReady().orElse(null));
+        rates, () -> notReady().orElse(null),
+        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
     router = new Router(objects, actors, directory, service, sessions, partitions, audit);

@@ -13,6 +13,7 @@ import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class LiveObject {
   /** Null if all its state stays in the heap. */
   final Pager pager;
   Footprint footprint; // null unless the object counts for a quota
+  volatile Supplier<String> refusalAsLargest; // see ObjectVerticle.refuseGrowth
   private final Consumer<HoldfastException> breakOff;
   private long progress; // when it was last looked at, see Use
   private long stillSinceMs; // 0 before the first look
@@ -129,9 +131,14 @@ final class LiveObject {
    * @throws HoldfastException when the host's memory is nearly full, or a quota is used up
    */
   void requireRoomToGrow(Object what) {
+    Supplier<String> asLargest = refusalAsLargest;
+    String tooLarge = asLargest == null ? null : asLargest.get();
+    if (tooLarge != null) {
+      throw new Unavailable(what + " was refused: " + tooLarge);
+    }
     if (host.shortOfMemory()) {
       throw new Unavailable(what + " was refused: the host's memory is nearly full; take items out, drop objects, "
-          + "or give the host a larger heap (-Xmx)");
+          + "or give the host a larger heap (-Xmx). 'holdfast top' shows whether one object fills it");
     }
     String refusal = footprint == null ? null : footprint.refusal();
     if (refusal != null) {

@@ -57,6 +57,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   };
 
   private final ObjectRuntime runtime;
+  private final LiveObject live;
   private final ObjectServices shared;
   private final boolean lasts;
   private volatile Journal journal;
@@ -114,6 +115,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     this.journal = lasts ? shared.journal().current() : shared.forgetting();
     this.meter = shared.meters().apply(type);
     this.runtime = new ObjectRuntime(name, incarnation, type, options, object, this);
+    this.live = object.turn().live();
     this.handler = this::turn;
   }
 
@@ -282,6 +284,20 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   /** The object as it is between two turns; fails when its state cannot be trusted. Callable from any thread. */
   public Future<Replica.Captured> capture() {
     return ask(() -> runtime.ask(runtime::capture));
+  }
+
+  /** About how many bytes of heap its items take, up to so many. Callable from any thread. */
+  public Future<Long> heapBytes(long enough) {
+    return ask(() -> Future.succeededFuture(HeapEstimate.of(live, enough)));
+  }
+
+  /**
+   * Refuses calls that would make the object larger, whenever there is a reason. Callable from any thread.
+   *
+   * @param why gives the reason, or null for none; null to end this
+   */
+  public void refuseGrowth(Supplier<String> why) {
+    live.refusalAsLargest = why;
   }
 
   /** Counts as a call where idle objects are dropped. Callable from any thread. */

@@ -11,23 +11,25 @@ import org.jetbrains.annotations.ApiStatus;
  * @param failures per second
  * @param lately what happened there, the latest first
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
+ * @param largest the objects that may not grow because they fill its heap
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
     List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
-    List<Loss> losses) {
+    List<Loss> losses, List<Overview.Stuck> largest) {
 
-  /** Hosts of version 0.2 tell no actors, problems or losses. */
+  /** Hosts of version 0.2 tell no actors, problems, losses or largest objects. */
   public NodeView {
     actors = actors == null ? List.of() : actors;
     problems = problems == null ? List.of() : problems;
     losses = losses == null ? List.of() : losses;
+    largest = largest == null ? List.of() : largest;
   }
 
   /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
-    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of());
+    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   /**
@@ -46,6 +48,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       telling.add(new InUse(object.name(), object.type(), who, object.use(), object.stillMs(), object.trace()));
       left -= 1 + who.holders().size() + who.waiting().size();
     }
-    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses);
+    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses, largest);
   }
 }

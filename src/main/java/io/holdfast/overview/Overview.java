@@ -67,7 +67,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     SILENT_HOLDER,
     /** A queue has items, and nobody takes them. Or a message or a reminder of an actor waits. */
     NO_TAKER,
-    /** Callers wait to put items into a full queue. */
+    /** Callers wait to put items into a full queue. Or an object fills the heap, and may not grow. */
     FULL,
     /** A queue has new dead letters, an object has a new {@link Loss}, or a message or reminder of an actor failed. */
     DEAD_LETTERS,

@@ -44,6 +44,7 @@ public final class OverviewBuilder {
         stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), "Host " + (view.node().address().isEmpty()
             ? view.node().id() : view.node().address()) + " refuses calls that write: " + view.node().why(), 0, 0));
       }
+      stuck.addAll(view.largest());
     }
     views.stream().flatMap(view -> view.problems().stream()).distinct()
         .forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));

@@ -93,13 +93,16 @@ public final class HostOverview {
   private final SessionTable sessions;
   private final CallRates rates;
   private final Supplier<String> refusal;
+  private final LargestObjects largest;
   private final History history = new History();
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
   private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
 
   /** @param refusal says why calls that write are refused now; null if they are not */
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
-      LocalObjects objects, HostedActors actors, SessionTable sessions, CallRates rates, Supplier<String> refusal) {
+      LocalObjects objects, HostedActors actors, SessionTable sessions, CallRates rates, Supplier<String> refusal,
+      LargestObjects largest) {
+    this.largest = largest;
     this.actors = actors;
     this.vertx = vertx;
     this.clock = clock;
@@ -164,7 +167,7 @@ public final class HostOverview {
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
-        actors.use(), actors.problems(), inUse.losses().lately(nowMs));
+        actors.use(), actors.problems(), inUse.losses().lately(nowMs), largest.stuck());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

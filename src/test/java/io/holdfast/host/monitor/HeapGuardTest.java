@@ -10,12 +10,45 @@ import org.junit.jupiter.api.Test;
 class HeapGuardTest {
   private long used;
   private long now;
+  private long ownCollections;
   private final List<Promise<Void>> collections = new ArrayList<>();
   private final HeapGuard guard = new HeapGuard(110, 10, () -> used, () -> now, () -> {
     Promise<Void> done = Promise.promise();
     collections.add(done);
     return done.future();
-  });
+  }, () -> ownCollections);
+
+  @Test
+  void garbageThatTheJvmCollectsByItselfCausesNoCollection() {
+    for (; ownCollections < 5; ownCollections++) {
+      for (used = 50; used <= 100; used++) {
+        assertThat(guard.isFull()).isFalse();
+        assertThat(guard.isTight()).isFalse();
+      }
+    }
+    assertThat(collections).isEmpty();
+  }
+
+  @Test
+  void itIsTightBeforeItIsFullWhenCollectionsDoNotHelp() {
+    used = 93;
+    guard.isFull();
+    ownCollections++;
+    guard.isFull();
+    assertThat(guard.isTight()).as("it may be garbage").isFalse();
+    collections.get(0).complete();
+    assertThat(guard.isTight()).isTrue();
+    ownCollections++;
+    assertThat(guard.isFull()).isFalse();
+    guard.checkAgain();
+    assertThat(collections).hasSize(1);
+    now += 500;
+    guard.checkAgain();
+    used = 60;
+    collections.get(1).complete();
+    used = 93;
+    assertThat(guard.isTight()).isFalse();
+  }
 
   @Test
   void itIsFullAboveTheLimitWhenACollectionHasNotHelped() {
@@ -81,7 +114,7 @@ class HeapGuardTest {
   void whenNoneCanBeAskedForItIsFull() {
     HeapGuard broken = new HeapGuard(110, 10, () -> used, () -> now, () -> {
       throw new OutOfMemoryError("in a test");
-    });
+    }, () -> ownCollections);
     used = 101;
     assertThat(broken.isFull()).isTrue();
     assertThat(broken.isFull()).isTrue();

@@ -1,0 +1,38 @@
+package io.holdfast.object;
+
+import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.value.Weight;
+import java.util.stream.Stream;
+
+/** Estimates the heap that the items of an object take. It runs only when memory is short, so calls count nothing. */
+final class HeapEstimate {
+  private static final int ALL_WEIGHED = 10_000;
+  /** Of later facts one in so many is weighed, to spare the event loop. A prime, because sizes may alternate. */
+  private static final int SAMPLE = 61;
+
+  private long facts;
+  private long bytes;
+
+  private HeapEstimate() {
+  }
+
+  /** On the object's context. @param enough the greatest result: values that share parts can weigh more than a heap */
+  static long of(LiveObject live, long enough) {
+    if (live.hasEnded() || live.object.itemCount() == 0) { // also a plain class, whose snapshot runs a user's code
+      return 0;
+    }
+    HeapEstimate seen = new HeapEstimate();
+    try (Stream<?> snapshot = live.snapshot()) {
+      snapshot.filter(fact -> !(fact instanceof FactsOnDisk)).takeWhile(fact -> seen.bytes < enough)
+          .forEach(fact -> seen.add(live.type, fact));
+    }
+    return Math.min(enough, seen.bytes);
+  }
+
+  private void add(ObjectType type, Object fact) {
+    int standsFor = ++facts <= ALL_WEIGHED ? 1 : SAMPLE;
+    if (facts % standsFor == 0) {
+      type.facts().toValue(fact).parts().entries().values().forEach(part -> bytes += standsFor * Weight.inHeap(part));
+    }
+  }
+}
