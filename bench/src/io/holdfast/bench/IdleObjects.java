@@ -18,23 +18,28 @@ public final class IdleObjects {
 
   public static void main(String[] args) throws Exception {
     int count = args.length > 0 ? Integer.parseInt(args[0]) : 100_000;
+    measure("counter", count);
+    measure("lock", count);
+  }
+
+  private static void measure(String type, int count) throws Exception {
     Vertx vertx = Vertx.vertx();
     Host host = join(Host.start(vertx, new HostOptions()));
-    make(host, "warm-", 5_000);
+    make(host, type, "warm-", 5_000);
     long before = usedHeap();
     long start = System.nanoTime();
-    make(host, "idle-object-", count);
+    make(host, type, "idle-object-", count);
     double seconds = (System.nanoTime() - start) / 1e9;
     long each = (usedHeap() - before) / count;
-    System.out.printf("%d objects: %d bytes of heap each, %.0f created a second%n", count, each, count / seconds);
+    System.out.printf("%d %ss: %d bytes of heap each, %.0f created a second%n", count, type, each, count / seconds);
     join(vertx.close());
   }
 
-  private static void make(Host host, String prefix, int count) throws Exception {
+  private static void make(Host host, String type, String prefix, int count) throws Exception {
     for (int from = 0; from < count; from += BATCH) {
       List<Future<?>> batch = new ArrayList<>(BATCH);
       for (int i = from; i < Math.min(count, from + BATCH); i++) {
-        batch.add(host.create("counter", prefix + i, DictValue.of()));
+        batch.add(host.create(type, prefix + i, DictValue.of()));
       }
       join(Future.all(batch));
     }
