@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOperations;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,32 +43,47 @@ final class LsCommand implements CliCommand {
     if (limit != null && limit < 1) {
       throw UsageException.of("--limit", limit, "use a whole number, 1 or more");
     }
-    return client.converse(terminal,
-        objects -> page(terminal, objects, "", limit == null ? Long.MAX_VALUE : limit, true));
+    return client.converse(terminal, objects ->
+        Future.future(done -> page(terminal, objects, "", limit == null ? Long.MAX_VALUE : limit, done)));
   }
 
-  private Future<Integer> page(Terminal terminal, SharedObjects objects, String after, long left, boolean first) {
-    return objects.host().list(prefix, type, after, (int) Math.min(PAGE, left)).compose(page -> {
-      print(terminal, page.objects(), first);
+  /** All pages share one promise: a chain of futures would take a part of the stack for each. */
+  private void page(Terminal terminal, SharedObjects objects, String after, long left, Promise<Integer> done) {
+    objects.host().list(prefix, type, after, (int) Math.min(PAGE, left)).andThen(page -> {
+      if (page.succeeded()) {
+        terminal.out().print(text(page.result().objects(), after.isEmpty())); // at once: each print is a system call
+        terminal.out().flush();
+      }
+    }).onFailure(done::fail).onSuccess(page -> {
       long rest = left - page.objects().size();
-      return page.next().isEmpty() || rest == 0 ? Future.succeededFuture(ExitCode.OK)
-          : page(terminal, objects, page.next().get(), rest, false);
+      if (page.next().isEmpty() || rest == 0) {
+        done.complete(ExitCode.OK);
+      } else {
+        page(terminal, objects, page.next().get(), rest, done);
+      }
     });
   }
 
-  private void print(Terminal terminal, List<HostOperations.Listed> listed, boolean first) {
+  private String text(List<HostOperations.Listed> listed, boolean first) {
+    StringBuilder text = new StringBuilder();
     if (client.json()) {
-      listed.forEach(object -> terminal.out().println(new JsonObject().put("name", object.name())
-          .put("type", object.type())
-          .put("incarnation", object.incarnation()).put("host", object.host()).encode()));
-      return;
+      listed.forEach(object -> text.append(new JsonObject().put("name", object.name()).put("type", object.type())
+          .put("incarnation", object.incarnation()).put("host", object.host()).encode())
+          .append(System.lineSeparator()));
+      return text.toString();
     }
     int nameWidth = Math.max(4, listed.stream().mapToInt(object -> object.name().length()).max().orElse(0));
     int typeWidth = Math.max(4, listed.stream().mapToInt(object -> object.type().length()).max().orElse(0));
-    String row = "%-" + nameWidth + "s  %-" + typeWidth + "s  %s%n";
     if (first) {
-      terminal.out().printf(row, "NAME", "TYPE", "HOST");
+      text.append(cell("NAME", nameWidth)).append(cell("TYPE", typeWidth)).append("HOST")
+          .append(System.lineSeparator());
     }
-    listed.forEach(object -> terminal.out().printf(row, object.name(), object.type(), object.host()));
+    listed.forEach(object -> text.append(cell(object.name(), nameWidth)).append(cell(object.type(), typeWidth))
+        .append(object.host()).append(System.lineSeparator()));
+    return text.toString();
+  }
+
+  private static String cell(String text, int width) {
+    return text + " ".repeat(width + 2 - text.length());
   }
 }
