@@ -72,6 +72,7 @@ function method(operation, type) {
     return `${name}${optional ? '?' : ''}: ${kind}${'default' in each && !optional ? ' | undefined' : ''}`;
   });
   let result = typeOf(operation.result, type, true);
+  if (operation.name === 'range_before') result = '[number, any[]]'; // the one tuple of a dict that is no entry
   const has = (name) => operation.parameters.some((each) => each.name === name);
   if (operation.result.variable && (/\bnull\b/.test(operation.doc) || has('default_value'))) result += ' | null';
   const signature = `${camel(operation.name)}(${parameters.join(', ')}): Promise<${result}>;`;

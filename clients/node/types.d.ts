@@ -106,7 +106,7 @@ export interface SharedArray extends SharedObject {
    * Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
    * offset and a list. Clients call it by themselves when the whole does not fit a frame.
    */
-  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<[number, any[]]>;
 
   /** Removes the first item that equals this one. Fails with ValueError if there is none. */
   remove(item: unknown): Promise<void>;
@@ -378,7 +378,7 @@ export interface SharedDict<K = any, V = any> extends SharedObject {
    * offset and a list. The list has tuples of key and value, or with keys_only the keys. Clients call it by
    * themselves when the whole does not fit a frame.
    */
-  rangeBefore(offset?: Integer | null, most?: Integer, keysOnly?: boolean): Promise<[K, V]>;
+  rangeBefore(offset?: Integer | null, most?: Integer, keysOnly?: boolean): Promise<[number, any[]]>;
 
   /** Removes the key if its value equals the expected one. Returns true if it did. */
   removeIf(key: K, expected: V): Promise<boolean>;
@@ -610,7 +610,7 @@ export interface SharedList<V = any> extends SharedObject {
    * Returns a page of up to most items that ends before this offset, or the last page, as a tuple of the page's
    * offset and a list. Clients call it by themselves when the whole does not fit a frame.
    */
-  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<[number, any[]]>;
 
   /** Removes the first item that equals this one. Fails with ValueError if there is none. */
   remove(item: V): Promise<void>;
@@ -1490,7 +1490,7 @@ export interface SharedSet<V = any> extends SharedObject {
    * Returns a page of up to most members that ends before this offset, or the last page, as a tuple of the page's
    * offset and a list. Clients call it by themselves when the whole does not fit a frame.
    */
-  rangeBefore(offset?: Integer | null, most?: Integer): Promise<any[]>;
+  rangeBefore(offset?: Integer | null, most?: Integer): Promise<[number, any[]]>;
 
   /** Removes the member. Fails with KeyError if the set does not have it. */
   remove(member: V): Promise<void>;

@@ -65,16 +65,16 @@ class LargeObjectsIT {
   @Test
   void theObjectThatFillsTheHeapIsRefusedAndNamedWhileOthersGoOn() throws Exception {
     objects.host().create("queue", Optional.of("urgent"), DictValue.of("kind", "priority")).await();
-    String job = "x".repeat(8_000);
-    assertThatThrownBy(() -> IntStream.range(0, 20_000).forEach(i -> objects.call("urgent", "put", job).await()))
+    String job = "x".repeat(30_000);
+    assertThatThrownBy(() -> IntStream.range(0, 5_000).forEach(i -> objects.call("urgent", "put", job).await()))
         .isInstanceOf(Unavailable.class).hasMessageContainingAll("memory is nearly full", "'urgent' takes about");
-    for (int i = 0; i < 50; i++) {
+    for (int i = 0; i < 20; i++) {
       objects.dict("other-" + i, String.class, String.class).set("job", job).await();
     }
     assertThat(top()).containsPattern("FULL for .*: urgent: The host's memory is nearly full");
     host.awaitError("'urgent' takes about");
 
-    IntStream.range(0, 3_000).forEach(i -> objects.call("urgent", "get").await());
+    IntStream.range(0, 600).forEach(i -> objects.call("urgent", "get").await());
     boolean isTaken;
     do {
       isTaken = objects.call("urgent", "put", job).map(true).otherwise(false).await();
