@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -204,6 +206,11 @@ public final class TypeKit<T> {
     @Override
     public long newToken() {
       return newNumber();
+    }
+
+    @Override
+    public Optional<Scratch> scratch() {
+      return Optional.empty();
     }
 
     @Override
