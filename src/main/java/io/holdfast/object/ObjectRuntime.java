@@ -501,6 +501,16 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return turn.lastKept();
   }
 
+  /** See {@link HeapEstimate#of}. */
+  long heapBytes(long enough) {
+    return HeapEstimate.of(live, enough);
+  }
+
+  /** See {@link ObjectVerticle#refuseGrowth}. Callable from any thread. */
+  void refuseGrowth(Supplier<String> why) {
+    live.refusalAsLargest = why;
+  }
+
   /** Its state as the journal knows it. */
   ObjectState state() {
     return state;

@@ -57,7 +57,6 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   };
 
   private final ObjectRuntime runtime;
-  private final LiveObject live;
   private final ObjectServices shared;
   private final boolean lasts;
   private volatile Journal journal;
@@ -115,7 +114,6 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     this.journal = lasts ? shared.journal().current() : shared.forgetting();
     this.meter = shared.meters().apply(type);
     this.runtime = new ObjectRuntime(name, incarnation, type, options, object, this);
-    this.live = object.turn().live();
     this.handler = this::turn;
   }
 
@@ -288,7 +286,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   /** About how many bytes of heap its items take, up to so many. Callable from any thread. */
   public Future<Long> heapBytes(long enough) {
-    return ask(() -> Future.succeededFuture(HeapEstimate.of(live, enough)));
+    return ask(() -> Future.succeededFuture(runtime.heapBytes(enough)));
   }
 
   /**
@@ -297,7 +295,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
    * @param why gives the reason, or null for none; null to end this
    */
   public void refuseGrowth(Supplier<String> why) {
-    live.refusalAsLargest = why;
+    runtime.refuseGrowth(why);
   }
 
   /** Counts as a call where idle objects are dropped. Callable from any thread. */
