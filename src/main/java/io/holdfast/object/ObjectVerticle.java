@@ -284,6 +284,20 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     return ask(() -> runtime.ask(runtime::capture));
   }
 
+  /** About how many bytes of heap its items take, up to so many. Callable from any thread. */
+  public Future<Long> heapBytes(long enough) {
+    return ask(() -> Future.succeededFuture(runtime.heapBytes(enough)));
+  }
+
+  /**
+   * Refuses calls that would make the object larger, whenever there is a reason. Callable from any thread.
+   *
+   * @param why gives the reason, or null for none; null to end this
+   */
+  public void refuseGrowth(Supplier<String> why) {
+    runtime.refuseGrowth(why);
+  }
+
   /** Counts as a call where idle objects are dropped. Callable from any thread. */
   public void touch() {
     run(runtime::touch);
