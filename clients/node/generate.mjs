@@ -5,7 +5,7 @@ const model = JSON.parse(readFileSync(new URL('../types.json', import.meta.url),
 
 /** What objects of a type can do besides its operations: see types of the same names in index.d.ts. */
 const MORE = {
-  queue: 'AsyncIterable<V>',
+  queue: 'AsyncIterable<V>, Consumed<V>',
   topic: 'Followed<V>',
   lock: 'Exclusive',
   semaphore: 'Exclusive',
@@ -125,7 +125,7 @@ export function declarations() {
   const operations = host.operations.filter(({ name }) => !['create', 'find'].includes(name));
   return `// Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
 } from './index.js';
 
 ${types.map(declaration).join('\n\n')}

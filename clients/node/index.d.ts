@@ -163,6 +163,49 @@ export interface ReadersAndWriter {
   usingWrite<T>(work: (hold: Hold) => T | Promise<T>): Promise<T>;
 }
 
+export interface Consumed<V> {
+  /**
+   * The worker loop. Runs the function for each job, extends the lease meanwhile, and acknowledges the job. If the
+   * function throws, the job goes back with the error and a growing delay. Resolves when the loop has ended and its
+   * jobs are settled: at SIGTERM, by `signal` or `wait`, or when the queue is shut down and empty.
+   */
+  consume(work: (job: LeasedJob<V>) => unknown, options?: ConsumeOptions<V>): Promise<void>;
+}
+
+/** Times are in milliseconds, and at most 24 days. */
+export interface ConsumeOptions<V = any> {
+  /** The lease of a job, which the loop extends after each third of it. The default is 30,000. */
+  lease?: number;
+  /** After this time a job has failed. The default is 600,000; null sets no limit. */
+  timeLimit?: number | null;
+  /** The delay after a job's first failure, which doubles with each delivery. The default is 1,000. */
+  backoff?: number;
+  /** The longest delay. The default is 300,000. */
+  maxBackoff?: number;
+  /** Ends the loop when no job has come for this time. By default it waits for ever. */
+  wait?: number | null;
+  /** How many jobs run at the same time, at most 1,000. The default is 1. */
+  concurrency?: number;
+  /** Ends the loop after the jobs that run. */
+  signal?: AbortSignal;
+  /** With false, the loop does not listen for SIGTERM. */
+  stopOnSigterm?: boolean;
+  /** Hears of jobs that fail, and of outages. By default they go to console.error. */
+  onError?: (error: unknown, job?: LeasedJob<V>) => void;
+}
+
+export interface LeasedJob<V = any> {
+  readonly item: V;
+  /** The id of this delivery, as `traceOf` takes it. */
+  readonly id: number;
+  /** How often the job was delivered, this time included. */
+  readonly count: number;
+  /** Is aborted when the time limit is over, or the lease is lost. */
+  readonly signal: AbortSignal;
+  /** Gives the job back now, with a delay of your own. With `retry: false` it becomes a dead letter. */
+  fail(error: unknown, options?: { retry?: boolean; delay?: number }): Promise<void>;
+}
+
 export interface Followed<V> {
   /**
    * The messages from this number on; by default those that are published from now on. With the name of a subscription

@@ -1,6 +1,6 @@
 // Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
 } from './index.js';
 
 export interface ArrayOptions extends CommonOptions {
@@ -875,7 +875,7 @@ export interface QueueOptions extends CommonOptions {
  * count for maxsize, so there is always room for them to come back; dead letters do not, and they count as done
  * for join. A priority queue returns equal items in order of arrival.
  */
-export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V> {
+export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V>, Consumed<V> {
   /**
    * Removes a leased item for good. Fails with NotOwner if another session leased the item, or if it was
    * acknowledged or went back to the queue.

@@ -13,7 +13,7 @@ from typing import Any, Dict, Iterable, Iterator, List, NamedTuple, Sequence, Ty
 
 import holdfast
 from holdfast import _operations, aio, aio_pool, aio_proxies, calls, locks, manager, objects, pipelines, pool, proxies
-from holdfast import results, together
+from holdfast import consumer, futures, results, together
 
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "python-reference.md"
 Class = Type[Any]
@@ -22,11 +22,11 @@ TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every 
           _operations.HostOperations: "The host", _operations.NamespaceOperations: "Operations of a Namespace",
           locks._Half: "One side of an RWLock"}
 CHAPTERS: Dict[str, List[Class]] = {
-    "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations],
+    "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
-                            holdfast.Unreadable],
+                            holdfast.Unreadable, consumer.Consumer, consumer.Job],
 }
 DOCUMENTED = [each for classes in CHAPTERS.values() for each in classes]
 FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool: aio_pool.Pool,

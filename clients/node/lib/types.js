@@ -1,4 +1,5 @@
 'use strict';
+const { consume } = require('./consumer.js');
 const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
 const { CALL, Operation, SharedObject } = require('./shared-object.js');
@@ -45,6 +46,10 @@ for (const type of ['queue', 'joinable_queue']) {
       }
       yield item;
     }
+  });
+
+  define(type, 'consume', function consumeWith(work, options) {
+    return consume(this, work, options);
   });
 
   /** Also takes what a `catch` has caught. */

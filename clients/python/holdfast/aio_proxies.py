@@ -7,10 +7,11 @@ import weakref
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
+from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
-from .times import Time, in_ms, in_seconds
+from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
 from .values import encoded, encoded_named
 
@@ -129,6 +130,13 @@ class Queue(operations.QueueOperations[V]):
         if key is not None:
             return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
         return self._call("put", item, in_ms(timeout), in_ms(delay))
+
+    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = 600, backoff: Span = 1, max_backoff: Span = 300,
+                timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
+        """The worker loop: `async for job in jobs.consume():`, and in it `async with job:`.
+        A job that fails or exceeds `time_limit` goes back with a delay, which doubles from `backoff` to `max_backoff`.
+        The loop ends at SIGTERM, when the queue is shut down and empty, or when no job has come for `timeout`."""
+        return Consumer(self, lease, time_limit, backoff, max_backoff, timeout, stop_on_sigterm)
 
     def fail(self, id: int, error: object, retry: bool = True, delay: Time = 0) -> Answer[None]:
         """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as

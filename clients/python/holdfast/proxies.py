@@ -7,10 +7,11 @@ from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as Li
 
 from . import _operations as operations, natives
 from .arguments import entries_of, items_of, value_of
+from .consumer import Consumer
 from .errors import NoSuchOperation
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .proxy import Proxy, classes
-from .times import Time, in_ms, wait_of
+from .times import Span, Time, in_ms, wait_of
 from .unreadable import error_text
 from .values import encoded_named
 
@@ -300,6 +301,13 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
         over."""
         wait = wait_of(block, timeout)
         return self._call("get") if wait is None else self._call("get", wait)
+
+    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = 600, backoff: Span = 1, max_backoff: Span = 300,
+                timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
+        """The worker loop: `for job in jobs.consume():`, and in it `with job:`.
+        A job that fails or exceeds `time_limit` goes back with a delay, which doubles from `backoff` to `max_backoff`.
+        The loop ends at SIGTERM, when the queue is shut down and empty, or when no job has come for `timeout`."""
+        return Consumer(self, lease, time_limit, backoff, max_backoff, timeout, stop_on_sigterm)
 
     def fail(self, id: int, error: object, retry: bool = True, delay: Time = 0) -> None:
         """Ends a delivery with an error: an exception or a text, which the job keeps. With retry the item goes back as

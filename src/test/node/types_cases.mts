@@ -10,6 +10,9 @@ const jobs: SharedQueue<Job> = holdfast.queue<Job>('jobs', { maxsize: 10, kind: 
 await jobs.put({ row: 7 }, 500);
 // @ts-expect-error: a job has a row
 await jobs.put({ line: 7 });
+await jobs.consume((leased) => leased.item.row > 0 || leased.fail('no row', { retry: false }), { timeLimit: null });
+// @ts-expect-error: so has the item of a worker loop
+await jobs.consume((leased) => leased.item.line);
 // @ts-expect-error: there is no such option
 holdfast.queue('jobs', { size: 10 });
 // @ts-expect-error: an array needs a typecode

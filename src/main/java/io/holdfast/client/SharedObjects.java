@@ -20,6 +20,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
 import io.holdfast.types.TypeOptions;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -40,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -495,6 +497,23 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** As {@link #changeOptions(String, TypeOptions)}, with options by their names on the wire. */
   public Future<DictValue> changeOptions(String object, DictValue options) {
     return call(object, "change_options", options).map(DictValue.class::cast);
+  }
+
+  // ---------------------------------------------------------------- worker loops
+
+  /**
+   * Starts a worker loop. It calls {@code work} for each job on the caller's context, extends the lease until the
+   * Future completes, and acknowledges the job. A job that fails goes back with its error and a growing delay.
+   */
+  public <V> QueueConsumer consume(SharedQueue<V> queue, ConsumeOptions options,
+      Function<LeasedJob<V>, Future<?>> work) {
+    return new ConsumerLoop<>(this, vertx.getOrCreateContext(), queue, options, work).start();
+  }
+
+  /** As {@link #consume}, for work that blocks. Each job has a thread, which is interrupted if the job is lost. */
+  public <V> QueueConsumer consumeBlocking(SharedQueue<V> queue, ConsumeOptions options,
+      QueueConsumer.BlockingWork<V> work) {
+    return consume(queue, options, ConsumerLoop.onThreads(work));
   }
 
   // ---------------------------------------------------------------- watching

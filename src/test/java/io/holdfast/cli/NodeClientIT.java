@@ -94,6 +94,11 @@ class NodeClientIT {
   }
 
   @Test
+  void theWorkerLoop() throws Exception {
+    NodeProgram.run("src/test/node/consumer_cases.mjs", bridge, directory.resolve("data/authkey").toString());
+  }
+
+  @Test
   void programsWithRequireHaveItToo() throws Exception {
     Files.writeString(directory.resolve("old.cjs"), "console.log(typeof require('holdfast').connect);");
     assertThat(NodeProgram.start(directory, "old.cjs").ended().out()).containsExactly("function");

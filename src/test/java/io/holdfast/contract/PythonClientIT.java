@@ -77,6 +77,14 @@ class PythonClientIT extends ContractHost {
     PythonScript.unittest(other.python(), environment, SECONDS, "tests.test_" + name);
   }
 
+  @LongTest
+  @Test
+  void theGuideIsRightAboutFastApiAndPytest() throws IOException {
+    PythonPackage others = PythonPackage.install("fastapi", "uvicorn", "httpx", "pytest");
+    PythonScript.unittest(others.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",
+        others.folder().toString()), SECONDS, "tests.test_fastapi");
+  }
+
   /** Until 3.12.4, a process ran its finalizers before its threads had ended. Early 3.12 starts no thread by then. */
   @LongTest
   @Test
@@ -100,6 +108,7 @@ class PythonClientIT extends ContractHost {
   void theOldestPythonUsesObjectsInTheSameWay() throws IOException {
     List<PythonScript.Interpreter> pythons = pythons();
     PythonScript.unittest(pythons.get(pythons.size() - 1), environment(0), SECONDS, "tests.test_objects",
-        "tests.test_sharing", "tests.test_protocol", "tests.test_batches", "tests.test_pipelines");
+        "tests.test_sharing", "tests.test_protocol", "tests.test_batches", "tests.test_pipelines",
+        "tests.test_consumers");
   }
 }

@@ -18,7 +18,8 @@ public record PythonPackage(PythonScript.Interpreter python, Path folder) {
   private static final int MOST_TRIED = 3;
 
   /** For the newest Python that pip has a built one for; skips the test, and says why, when there is none. */
-  public static PythonPackage install(String name) throws IOException {
+  public static PythonPackage install(String... names) throws IOException {
+    String name = String.join("+", names);
     List<String> refusals = new ArrayList<>();
     for (PythonScript.Interpreter python : PythonScript.installed().stream().limit(MOST_TRIED).toList()) {
       Path folder = FOLDERS.resolve("3." + python.minor()).resolve(name);
@@ -28,9 +29,11 @@ public record PythonPackage(PythonScript.Interpreter python, Path folder) {
       Files.createDirectories(folder.getParent());
       Path unfinished = Files.createTempDirectory(folder.getParent(), name);
       try {
-        PythonScript.run(python.program(), List.of("-m", "pip", "install", "--quiet", "--disable-pip-version-check",
-            "--retries", "0", "--timeout", "20", "--only-binary", ":all:", "--no-compile", "--target",
-            unfinished.toString(), name), Map.of(), INSTALL_S);
+        List<String> arguments = new ArrayList<>(List.of("-m", "pip", "install", "--quiet",
+            "--disable-pip-version-check", "--retries", "0", "--timeout", "20", "--only-binary", ":all:",
+            "--no-compile", "--target", unfinished.toString()));
+        arguments.addAll(List.of(names));
+        PythonScript.run(python.program(), arguments, Map.of(), INSTALL_S);
         Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         return new PythonPackage(python, folder);
       } catch (AssertionError refused) {

@@ -1,0 +1,66 @@
+"""Lets the first SIGTERM stop all worker loops. A handler that the program had before runs, too."""
+import contextlib
+import os
+import signal
+import weakref
+from typing import Any, List, Protocol
+
+
+class Loop(Protocol):
+    """What the signal stops."""
+
+    def stop(self) -> None:
+        """Must be safe in a signal handler."""
+
+
+_loops: List["weakref.ref[Loop]"] = []  # unlike a WeakSet, it can be copied while other threads change it
+_earlier: Any = signal.SIG_DFL
+
+
+def stops(loop: Loop) -> None:
+    """Only the main thread can set the handler, which then stops the loops of all threads."""
+    global _earlier
+    if not _loops or signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+        with contextlib.suppress(ValueError):
+            if signal.getsignal(signal.SIGTERM) not in (_handle, None):  # None: not Python's, so it cannot be put back
+                _earlier = signal.signal(signal.SIGTERM, _handle)
+    _loops.append(weakref.ref(loop, _remove))
+
+
+def forget(loop: Loop) -> None:
+    """The loop has ended."""
+    _remove(weakref.ref(loop))
+
+
+def _remove(loop: "weakref.ref[Loop]") -> None:
+    with contextlib.suppress(ValueError):
+        _loops.remove(loop)
+    if not _loops:
+        _restore()
+
+
+def _restore() -> None:
+    if signal.getsignal(signal.SIGTERM) is _handle:
+        with contextlib.suppress(ValueError):  # in another thread: the handler stays, and passes the signal on
+            signal.signal(signal.SIGTERM, _earlier)
+
+
+def _handle(number: int, frame: Any) -> None:
+    _restore()
+    loops = list(filter(None, (each() for each in _loops[:])))
+    for loop in loops:
+        loop.stop()
+    if callable(_earlier):
+        _earlier(number, frame)
+    elif not loops and signal.getsignal(number) == signal.SIG_DFL:
+        signal.raise_signal(number)
+
+
+def _in_child() -> None:
+    """A process that a job forks must end at terminate()."""
+    _loops.clear()
+    _restore()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_in_child)
