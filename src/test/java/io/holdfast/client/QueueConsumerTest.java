@@ -1,10 +1,10 @@
 package io.holdfast.client;
 
-import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.LocalCluster;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.QueuedJob;
 import io.holdfast.types.SharedQueue;
@@ -31,6 +31,10 @@ class QueueConsumerTest {
   @AfterEach
   void close() {
     await(vertx.close());
+  }
+
+  private static <T> T await(Future<T> future) {
+    return LocalCluster.await(future, "the loop or its queue");
   }
 
   private String nextError() {
@@ -126,6 +130,7 @@ class QueueConsumerTest {
     assertThatThrownBy(() -> untilEmpty.setConcurrency(1_001)).hasMessageContaining("1 to 1000");
     assertThatThrownBy(() -> untilEmpty.setLease(Duration.ZERO)).hasMessageContaining("'lease'");
     assertThatThrownBy(() -> untilEmpty.setTimeLimit(Duration.ofDays(25))).hasMessageContaining("24 days");
+    await(jobs.size());
     await(objects.close());
     Future<Void> ended = objects.consume(jobs, new ConsumeOptions(), job -> finish.future()).ended();
     await(ended.otherwiseEmpty());
