@@ -22,8 +22,8 @@ enum Setting {
   PYTHON_MD5("pythonMd5", SettingKind.flag(), true,
       "Accept clients of Python 3.11 and older. They can only authenticate with HMAC-MD5."),
   HTTP("http.address", SettingKind.listening(), "127.0.0.1:7872",
-      "The address of the page, metrics, health and calls over HTTP: HOST:PORT, with port 0 for any free port, or off. "
-          + "Beyond this machine it needs TLS or a proxy."),
+      "The address of the dashboard, metrics, health and calls over HTTP: HOST:PORT, with port 0 for any free port, "
+          + "or off. Beyond this machine it needs TLS or a proxy."),
   HTTP_PROXY("http.behindProxy", SettingKind.optionalText(), null,
       "The address under which browsers reach a proxy in front of it, such as https://holdfast.example.com. The proxy "
           + "takes care of TLS."),
