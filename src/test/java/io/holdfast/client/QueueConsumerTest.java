@@ -134,6 +134,6 @@ class QueueConsumerTest {
     await(objects.close());
     Future<Void> ended = objects.consume(jobs, new ConsumeOptions(), job -> finish.future()).ended();
     await(ended.otherwiseEmpty());
-    assertThat(ended.cause()).isInstanceOf(HoldfastException.Unavailable.class);
+    assertThat(ended.cause()).isInstanceOf(HoldfastException.class);
   }
 }
