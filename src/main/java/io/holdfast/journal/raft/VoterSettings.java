@@ -31,6 +31,8 @@ public final class VoterSettings {
 
   /** How long the snapshot for a new voter may take to arrive. Ratis itself would allow three election timeouts. */
   private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
+  /** Both sides have several copies of a part in the heap, and Ratis would send 16 MiB at once. */
+  private static final SizeInBytes PART_OF_SNAPSHOT = SizeInBytes.valueOf("256KB");
   /** Ratis keeps the latest segments in the heap, and a host may have dozens of partitions. */
   private static final SizeInBytes SEGMENT_OF_PARTITION = SizeInBytes.valueOf("2MB");
 
@@ -79,6 +81,7 @@ public final class VoterSettings {
     RaftServerConfigKeys.setStagingTimeout(settings, LONGEST_ARRIVAL);
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false); // else each entry takes a thread more
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(settings, TimeDuration.ZERO);
+    RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(settings, PART_OF_SNAPSHOT);
     RaftServerConfigKeys.Log.setPreallocatedSize(settings, SizeInBytes.valueOf("256KB"));
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(settings, true);
     RaftServerConfigKeys.Log.setPurgeGap(settings, 1);
