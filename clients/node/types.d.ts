@@ -778,6 +778,30 @@ export interface PoolOptions extends CommonOptions {
  */
 export interface SharedPool<V = any> extends SharedObject {
   /**
+   * For hosts: has a worker run a method of an actor with this state, and returns what it wants to change. Stores
+   * nothing. With 'waits', it waits while no worker offers the type.
+   */
+  act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
+      Integer }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted:
+      boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null;
+      op: string; args: any })[]; cancelled: string[]; to_actors: boolean[] } | null; messages: ({ object: string; op:
+      string; args: any })[]; lacks: string | null }>;
+
+  /**
+   * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
+   * or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method.
+   */
+  actorAsks(worker: string, task: Integer, question: { object: string; op: string; args: unknown }): Promise<{
+      result: any; code: string; type: string; message: string }>;
+
+  /**
+   * Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
+   * the permission for each of them. Fails with Cancelled if nobody waits for the method.
+   */
+  actorSends(worker: string, task: Integer, messages: readonly ({ object: string; op: string; args: unknown })[]):
+      Promise<void>;
+
+  /**
    * Attaches a worker, until the session of this call ends. The worker chooses its id, a secret of 16 to 255
    * characters: whoever knows it can take the worker's calls. 'name' is what others see. 'functions' are names for
    * call, 'classes' are names for make, and 'code' says whether the worker accepts functions by value. Returns the
@@ -824,6 +848,12 @@ export interface SharedPool<V = any> extends SharedObject {
   make(typeid: string, args?: readonly V[], named?: object): Promise<{ id: string; typeid: string; methods: string[]
       } | null>;
 
+  /**
+   * Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
+   * pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached.
+   */
+  offerActor(type: string, worker: string, described: { doc: string; methods: object }): Promise<void>;
+
   /** Returns what the attached workers offer, and what each of them does now. */
   offered(): Promise<{ functions: string[]; classes: any; workers: ({ number: number; name: string; code: boolean;
       running: number; idle: number })[]; declined?: number | null }>;
@@ -842,13 +872,17 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   take(worker: string, done?: readonly ({ id: Integer; result: V; error: { type: string; message: string; arguments:
       readonly V[] | null; stack: string | null; instance: V | null } | null; object: { id: string; typeid: string;
-      methods: readonly string[] } | null; unstarted: boolean | null; lacks?: string | null })[], most?: Integer, wait?:
-      number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named:
-      any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any;
-      attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named:
-      any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[];
-      named: any; timeout: number | null } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id:
-      number })[]>;
+      methods: readonly string[] } | null; unstarted: boolean | null; lacks?: string | null; effects?: { deleted:
+      boolean; version: Integer; state: object | null; reminders: readonly ({ name: string; at_ms: Integer; every_ms:
+      Integer | null; op: string; args: unknown })[]; cancelled: readonly string[]; to_actors: readonly boolean[] } |
+      null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number;
+      function: string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id:
+      number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id:
+      number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
+      object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
+      number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
+      number }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
+      })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,

@@ -234,6 +234,9 @@ exports.TYPES = {
     setdefault: 'name default_value',
   },
   pool: {
+    act: 'turn args named waits',
+    actor_asks: 'worker task question',
+    actor_sends: 'worker task messages',
     attach: 'worker name functions classes code',
     call: 'function args named tries',
     forget: 'object',
@@ -241,6 +244,7 @@ exports.TYPES = {
     leave: 'worker wait',
     lost: 'worker wait',
     make: 'typeid args named',
+    offer_actor: 'type worker described',
     offered: '',
     run: 'code args named tries',
     take: 'worker done most wait thread',

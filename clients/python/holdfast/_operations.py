@@ -1197,6 +1197,22 @@ class PoolOperations(ObjectOperations, Generic[V]):
     `patience`, how long calls wait for another worker when the last one that offered what they need is gone. A pool
     lives in memory; a cluster keeps which workers are attached."""
 
+    def act(self, turn: Dict[str, Any], args: Optional[List[V]] = None, named: Optional[Dict[Any,
+            Any]] = None, waits: bool = True) -> Dict[str, Any]:
+        """For hosts: has a worker run a method of an actor with this state, and returns what it wants to change. Stores
+        nothing. With 'waits', it waits while no worker offers the type."""
+        return self._call("act", turn, [] if args is None else args, {} if named is None else named, waits)
+
+    def actor_asks(self, worker: str, task: int, question: ObjectCall) -> Dict[str, Any]:
+        """Calls an operation that only reads, for the method of an actor that this session has taken. Returns its
+        result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method."""
+        return self._call("actor_asks", worker, task, question)
+
+    def actor_sends(self, worker: str, task: int, messages: List[ObjectCall]) -> None:
+        """Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
+        the permission for each of them. Fails with Cancelled if nobody waits for the method."""
+        return self._call("actor_sends", worker, task, messages)
+
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None, classes: Optional[Dict[Any,
                Any]] = None, code: bool = False) -> int:
         """Attaches a worker, until the session of this call ends. The worker chooses its id, a secret of 16 to 255
@@ -1240,6 +1256,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Makes an object of a class that a worker offers. The object lives in that worker. Returns null if no attached
         worker offers the class. Never runs twice: fails with Unknown if the worker is lost meanwhile."""
         return self._call("make", typeid, [] if args is None else args, {} if named is None else named)
+
+    def offer_actor(self, type: str, worker: str, described: Dict[str, Any]) -> None:
+        """Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
+        pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached."""
+        return self._call("offer_actor", type, worker, described)
 
     def offered(self) -> Dict[str, Any]:
         """Returns what the attached workers offer, and what each of them does now."""

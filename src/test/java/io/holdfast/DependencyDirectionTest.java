@@ -53,7 +53,7 @@ class DependencyDirectionTest {
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "http", "bridge", "host")
         .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "host")
-        .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "demo", "python", "client", "host")
+        .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "demo", "python", "client", "host", "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client",
             "host", "actor", "types")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "http", "client", "host", "actor", "types",

@@ -2,23 +2,24 @@ package io.holdfast.actor;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.OnWorker;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.HostedClass;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** A user's class of actors: its operations, the form of its state, and how to make an instance. Immutable. */
 final class ActorClass {
-  private static final Pattern TYPE_NAME = Pattern.compile("[a-z][a-z0-9_]{0,99}");
-
   private final ObjectType type;
-  private final StateModel state;
+  private final StateModel state; // this and the factory: null if the code is in workers
   private final Supplier<? extends Actor<?>> factory;
 
   /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
@@ -33,12 +34,27 @@ final class ActorClass {
           + "loops; return the Future of vertx.executeBlocking from the operations that block");
     }
     TypeModel model = Recorder.model(declaration);
-    if (!TYPE_NAME.matcher(model.name()).matches()) {
+    if (!ActorNames.TYPE.matcher(model.name()).matches()) {
       throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
           + "use up to 100 lower-case letters, digits and underscores, a letter first");
     }
     type = ActorObject.STORED.withModel(model);
     state = StateModel.ofActor(implementation, recordOf(implementation));
+  }
+
+  /** A class whose code is in workers. @throws HoldfastException if it breaks a rule */
+  ActorClass(String name, HostedClass described) {
+    described.requireFitForActors(name);
+    List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
+        OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
+    type = ActorObject.STORED.withModel(new TypeModel(name, described.doc(), AnyActor.class, operations,
+        OperationModel.passedOn(name, WorkerTurn.REFUSED, "", false)));
+    state = null;
+    factory = null;
+  }
+
+  boolean isInWorkers() {
+    return factory == null;
   }
 
   private static Class<?> recordOf(Class<?> implementation) {
@@ -91,6 +107,6 @@ final class ActorClass {
 
   @Override
   public String toString() {
-    return state.type().getName();
+    return isInWorkers() ? "the class of " + name() : state.type().getName();
   }
 }

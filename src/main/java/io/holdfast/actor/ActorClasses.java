@@ -1,7 +1,11 @@
 package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.TypeModel;
+import io.holdfast.types.pool.HostedClass;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Comparator;
@@ -10,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -21,6 +27,7 @@ public final class ActorClasses implements Shareable {
   private static final String SHARED_MAP = "io.holdfast.actors";
 
   private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
+  private Map<Map.Entry<Value, Value>, ActorClass> ofWorkers = Map.of(); // guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,8 +49,41 @@ public final class ActorClasses implements Shareable {
     changed();
   }
 
+  /**
+   * Replaces the classes whose code is in workers. A deployed class comes before one of these.
+   *
+   * @param types each {@link HostedClass} by its type
+   * @param ignored hears of an entry that is none, and why
+   */
+  public synchronized void offered(DictValue types, int most, BiConsumer<Value, String> ignored) {
+    Map<Map.Entry<Value, Value>, ActorClass> now = new HashMap<>();
+    types.entries().entrySet().stream().limit(most).map(Map.Entry::copyOf).forEach(each -> {
+      try { // another instance would have all its actors loaded anew
+        now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : new ActorClass(
+            JavaValues.toJava(each.getKey(), String.class), JavaValues.toJava(each.getValue(), HostedClass.class)));
+      } catch (RuntimeException e) {
+        ignored.accept(each.getKey(), e.getMessage());
+      }
+    });
+    ofWorkers = now;
+    changed();
+  }
+
+  /** How many types of workers there would be with these. */
+  public synchronized long countWith(DictValue types) {
+    return Stream.concat(ofWorkers.keySet().stream().map(Map.Entry::getKey), types.entries().keySet().stream())
+        .distinct().count();
+  }
+
+  /** Whether callers cannot use this operation of a type. */
+  boolean lacks(String type, String operation) {
+    TypeModel model = model(type);
+    return model == null || model.find(operation) == null || operation.equals(WorkerTurn.REFUSED);
+  }
+
   private void changed() {
     Map<String, ActorClass> now = new HashMap<>();
+    ofWorkers.values().forEach(one -> now.put(one.name(), one));
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
     byType = now;
     listeners.forEach(Runnable::run);
@@ -82,6 +122,6 @@ public final class ActorClasses implements Shareable {
     List<String> known = models().stream().map(TypeModel::name).toList();
     return "this host has no actors of the type '" + HoldfastException.shortened(type) + "'"
         + (known.isEmpty() ? ", nor of any other" : ", but " + String.join(", ", known))
-        + "; deploy the class on every host, with 'serve --actors' or Actors.of";
+        + "; deploy the class on every host, with 'serve --actors' or Actors.of, or start a worker that has it";
   }
 }

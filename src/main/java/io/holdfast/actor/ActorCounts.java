@@ -43,7 +43,7 @@ final class ActorCounts {
 
   /** Says so if this class cannot run all actors of the type; else null. */
   synchronized String problemOf(ActorClass code) {
-    return latestVersion <= code.state().version() ? null
+    return code.isInWorkers() || latestVersion <= code.state().version() ? null
         : UnfitStates.sentence(type, latestVersionAt, code.state().isOlderThan(latestVersion));
   }
 

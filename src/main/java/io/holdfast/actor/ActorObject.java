@@ -58,6 +58,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private volatile Actor<?> actor; // null until it is needed, and after a failure, whose code may still run
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
+  private WorkerTurn inWorker; // null unless an operation runs there
   private boolean handlesRefusal;
   private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
@@ -92,6 +93,11 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       if (due != null) {
         effects.came(due, wallMs());
       }
+      if (home.code().isInWorkers()) {
+        inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin());
+        outcome = inWorker.run();
+        return outcome;
+      }
       outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
           () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future");
     } catch (Throwable failure) {
@@ -106,6 +112,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   /** @throws HoldfastException if the class cannot be made, or cannot take the state */
   private void begin() {
+    if (home.code().isInWorkers()) {
+      effects = new Effects(data);
+      return;
+    }
     StateModel form = home.code().state();
     if (actor == null) {
       Actor<?> made = home.code().newInstance();
@@ -137,6 +147,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   protected HoldfastException ran(OperationModel operation) {
     Effects wanted = effects;
     effects = null;
+    inWorker = null;
     if (outcome == null) {
       return null;
     }
@@ -162,8 +173,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireMayChange(operation);
         requireReceivable(operation);
         requireReadable(facts.get(0));
-        wanted.requireRoomInOutbox(home.name(), runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
-        home.requireRoom(() -> wanted.grows(facts));
+        if (operation.name().equals(WorkerTurn.REFUSED)) {
+          wanted.requireRoomInOutbox(home.name(), OUTBOXES_FOR_REFUSALS);
+        } else {
+          wanted.requireRoomInOutbox(home.name(), runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
+          home.requireRoom(() -> wanted.grows(facts));
+        }
         commitAll(facts);
       }
       loaded = wanted.loaded();
@@ -190,7 +205,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       throw new Failed("TypeError", operation.name() + " gave a result that has no value: " + e.getMessage()
           + ". The operation had no effect");
     }
-    HoldfastException refusal = operation.answersWithData() ? running().refusalOf(result) : null;
+    HoldfastException refusal = operation.answersWithData() || home.code().isInWorkers() ? running().refusalOf(result)
+        : null;
     if (refusal != null) {
       throw refusal;
     }
@@ -223,6 +239,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   /** Lets the class handle a refusal. @param end is committed with what it does, and also if it fails */
   private boolean handle(ObjectCall call, HoldfastException refusal, ActorFact end) {
+    if (call.op().equals(WorkerTurn.REFUSED)) {
+      commitAll(List.of(end));
+      reportUnhandled("'" + home.name() + "' " + WorkerTurn.unhandled(call, refusal));
+      return true;
+    } else if (home.code().isInWorkers()) {
+      commitAll(List.of(end, WorkerTurn.refusal(home.name(), call, refusal)));
+      return true;
+    }
     try {
       begin();
     } catch (Throwable cannotRun) {
@@ -242,14 +266,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
       String what = "'" + home.name() + "' has called " + call.object() + "." + call.op() + ", which failed: "
           + shown(refusal) + (thrown == refusal ? "" : ". Then its refused() failed: " + shown(Failures.of(thrown)));
-      log.warn("{}. It is not tried again; override refused() in {} to handle it",
-          what.replaceAll("\\p{Cntrl}", " "), home.code());
-      home.failed(what);
+      reportUnhandled(what);
     } finally {
       effects = null;
       handlesRefusal = false;
     }
     return true;
+  }
+
+  private void reportUnhandled(String what) {
+    log.warn("{}. It is not tried again; override refused() in {} to handle it",
+        what.replaceAll("\\p{Cntrl}", " "), home.code());
+    home.failed(what);
   }
 
   static String shown(HoldfastException failure) {
@@ -331,6 +359,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   @Override
   protected BadArguments takesNoBatch(String name) {
     return ActorTable.takesNoBatch(name);
+  }
+
+  @Override
+  protected boolean keepsDeadlines() {
+    return inWorker != null;
+  }
+
+  @Override
+  protected void closed() {
+    if (inWorker != null) {
+      inWorker.cancel();
+    }
   }
 
   /** A deleted actor is removed, and its next call makes another. */

@@ -36,11 +36,12 @@ final class Effects {
   private static final long LATEST_MS = 9_999_999_999_999L;
 
   private final ActorData data;
-  private final StateModel form;
+  private final StateModel form; // null if the code is in a worker, which converts and compares states itself
   private final Supplier<Object> initial;
   private Object state;
   private Written before; // the state that needs no fact
   private Written after; // null until the facts are made
+  private StateSet toStore; // null if the state needs no fact
   private boolean isSet;
   private boolean isDeleted;
   private final List<MessageSent> messages = new ArrayList<>(0); // without their numbers
@@ -58,7 +59,16 @@ final class Effects {
     before = loaded.written();
   }
 
+  /** Of an operation that runs in a worker. */
+  Effects(ActorData data) {
+    this(data, null, new Loaded(null, null), null);
+  }
+
   // ---------------------------------------------------------------- what the actor does
+
+  void store(StateSet ofWorker) {
+    toStore = ofWorker;
+  }
 
   Object state() {
     return state;
@@ -73,6 +83,10 @@ final class Effects {
     state = initial.get();
     before = form.write(this::state);
     isSet = false;
+    deleteStored();
+  }
+
+  void deleteStored() {
     isDeleted = true;
     reminders.clear();
   }
@@ -159,9 +173,12 @@ final class Effects {
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty())) {
       facts.add(new Deleted());
     }
-    after = form.write(this::state);
-    if (!after.isSameAs(before) || isSet && (isDeleted || data.state() == null)) {
-      facts.add(new StateSet(form.version(), form.requireStorable(after).parts()));
+    after = form == null ? null : form.write(this::state);
+    if (after != null && (!after.isSameAs(before) || isSet && (isDeleted || data.state() == null))) {
+      toStore = new StateSet(form.version(), form.requireStorable(after).parts());
+    }
+    if (toStore != null) {
+      facts.add(toStore);
     }
     int count = isDeleted ? 0 : data.reminders().size();
     long bytes = isDeleted ? 0 : data.reminderBytes();

@@ -171,7 +171,7 @@ public final class Host implements Shareable {
         new UnfitStates(), this::dropped, this::client, call -> audit.watch(call, Principal.TRUSTED));
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors);
     objects.setQuotas(options.getQuotas());
-    actors = new HostedActors(vertx, shared, objects, directory);
+    actors = new HostedActors(vertx, shared, objects, directory, clock);
     stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
     partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors), shared, sessions, directory,
@@ -209,6 +209,7 @@ public final class Host implements Shareable {
   private void sweep(CallRates rates, QuotaExchange quotas) {
     sessions.sweep();
     quotas.look();
+    actors.offered().look();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
       relieve(true);
@@ -364,7 +365,8 @@ public final class Host implements Shareable {
     } else {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
-    return started.compose(connected -> address.open()).compose(open -> directory.ready()).map(this)
+    return started.compose(connected -> address.open()).compose(open -> directory.ready())
+        .compose(reached -> actors.offered().look()).map(this)
         .recover(failed -> stop().transform(stopped -> Future.failedFuture(failed)));
   }
 

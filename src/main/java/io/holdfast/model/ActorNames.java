@@ -14,6 +14,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ActorNames {
+  /** What a type may be called. */
+  public static final Pattern TYPE = Pattern.compile("[a-z][a-z0-9_]{0,99}");
+
   /**
    * A fixed list and no categories of Unicode, because those grow: a key must have the same name in every client and
    * version. {@code clients/contract/README.md} has it for clients.

@@ -65,8 +65,11 @@ public final class TypeModel {
    *
    * @param standIn the class of the stand-ins
    * @param passedOn its operations. Each is also found by its name in snake case, which Java's typed proxies use
+   * @param unlisted operations that are only found by their names
    */
-  public TypeModel(String name, String doc, Class<?> standIn, List<OperationModel> passedOn) {
+  public TypeModel(String name, String doc, Class<?> standIn, List<OperationModel> passedOn,
+      OperationModel... unlisted) {
+    Arrays.stream(unlisted).forEach(operation -> byOtherName.put(operation.name(), operation));
     this.name = name;
     this.doc = doc;
     python = "";

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -53,4 +54,9 @@ public interface ObjectClient {
 
   /** Sends the call as any client's. Its answer may come on any thread. */
   void call(Call call);
+
+  /** For pools. */
+  default PoolHost poolHost() {
+    throw new Unavailable("this host runs no actors; use one that was started with 'holdfast serve'");
+  }
 }

@@ -86,7 +86,7 @@ public final class StandIn extends OpaqueInstance {
   }
 
   @Override
-  boolean keepsDeadlines() {
+  protected boolean keepsDeadlines() {
     return true;
   }
 

@@ -34,6 +34,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return origin;
   }
 
+  @Override
+  protected boolean keepsDeadlines() {
+    return false;
+  }
+
   /** The call whose operation begins or ends now. */
   protected final Call running() {
     return turn().current();

@@ -36,6 +36,9 @@ final class WorkerAdapters {
   static Adapter pool() {
     return Adapter.of("workers", Adapter.AUTO_PROXY)
         .unchecked("attach", "attach")
+        .unchecked("offer_actor", "offer_actor")
+        .unchecked("actor_sends", "actor_sends")
+        .unchecked("actor_asks", "actor_asks")
         .unchecked("leave", "leave")
         .unchecked("offered", "offered")
         .method("workers.call(function, args=(), named=None, tries=3)", call -> task(call, "call"))

@@ -14,7 +14,9 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.model.JavaValues;
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.PoolObject;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -672,5 +674,39 @@ class PoolObjectTest {
     assertThat(call.result()).isEqualTo(Value.of(2));
     assertThat(kit.facts()).singleElement().asString().contains("w1", "score").doesNotContain(id("w1"));
     assertThat(kit.runtime().capture().factNumber()).as("from where other hosts count on").isEqualTo(1);
+  }
+
+  private KitCall offerActor(String type, String method, String doc) {
+    return kit.call("w1", "", "offer_actor", type, id("w1"),
+        Map.of("doc", doc, "methods", Map.of(method, Map.of("doc", "", "reads", false))));
+  }
+
+  private KitCall act(String type) {
+    return kit.callAnonymously("act",
+        JavaValues.toValue(new ActorTurn(type, "1", "add", 0, DictValue.of(), Map.of(), 0)));
+  }
+
+  @Test
+  void offersOfActorsHaveLimits() {
+    attach("w1");
+    assertThat(offerActor("Cart", "add", "").failure()).hasMessageContaining("lower-case");
+    assertThat(offerActor("cart", "drop", "").failure()).hasMessageContaining("method 'drop'");
+    assertThat(offerActor("cart", "a b", "").failure()).hasMessageContaining("method 'a b'");
+    assertThat(offerActor("cart", "add", "x".repeat(1 << 18)).failure()).hasMessageContaining("shorten the docs");
+    IntStream.range(0, 1_000).forEach(number -> offerActor("type" + number, "add", "").result());
+    assertThat(offerActor("cart", "add", "").failure()).hasMessageContaining("1000 types");
+  }
+
+  @Test
+  void actorsWithoutAWorkerLeaveRoomForOthers() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    IntStream.range(0, 1_000).forEach(number -> act("stock"));
+    assertThat(act("stock").failure()).hasMessageContaining("1000 calls wait for the actor type 'stock'");
+    KitCall served = act("cart");
+    DictValue task = task(take("w1"));
+    kit.call("of an earlier attempt", "", "take", id("w1"), List.of(answer(task, 1)), 0, 0).result();
+    handIn("w1", answer(task, 2)).result();
+    assertThat(((DictValue) served.result()).get("result")).isEqualTo(Value.of(2));
   }
 }

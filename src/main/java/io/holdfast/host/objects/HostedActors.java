@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
@@ -54,21 +55,33 @@ public final class HostedActors {
   private final LocalObjects objects;
   private final Directory directory;
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
+  private final OfferedActors offered;
   private Routes router;
   private Function<CallData, Future<Value>> reader;
 
-  public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory) {
+  public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
+      Scheduler clock) {
     classes = ActorClasses.of(vertx);
     loops = Loop.allOf(vertx, services.time());
     this.services = services;
     this.objects = objects;
     this.directory = directory;
+    offered = new OfferedActors(classes, objects, directory, clock, call -> router.call(call));
   }
 
   /** To be called before the journal starts. @param reads does {@link ActorHost#read} */
   public void connect(Routes calls, Function<CallData, Future<Value>> reads) {
     router = calls;
     reader = reads;
+  }
+
+  public OfferedActors offered() {
+    return offered;
+  }
+
+  /** Runs a call in the table of its name. */
+  public void call(ActorTable table, Call call) {
+    offered.whenKnown(ActorNames.type(call.target().name()), () -> table.call(call));
   }
 
   public ActorClasses classes() {
@@ -94,7 +107,7 @@ public final class HostedActors {
 
   /** The host stops. The tables stay, so that a snapshot that is being made fails. */
   public Future<?> end(HoldfastException reason) {
-    return onEach(table -> table.close(reason));
+    return onEach(table -> table.close(reason)).onComplete(closed -> offered.close());
   }
 
   /** Empty unless this host leads that partition. */

@@ -10,6 +10,8 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -51,9 +53,14 @@ public final class KnownTypes {
   /** Notes the operations of a type that take a call to make later. */
   public void notePlanning(TypeModel model) {
     model.operations().stream().filter(operation -> operation.parameters().stream()
-        .anyMatch(parameter -> parameter.type() == ObjectCall.class))
+        .anyMatch(parameter -> isOfCalls(parameter.type())))
         .forEach(operation -> planning.computeIfAbsent(operation.name(), first -> ConcurrentHashMap.newKeySet())
             .add(operation));
+  }
+
+  private static boolean isOfCalls(Type type) {
+    return type == ObjectCall.class || type instanceof ParameterizedType list && list.getRawType() == List.class
+        && list.getActualTypeArguments()[0] == ObjectCall.class;
   }
 
   /** The type with this name; null if it is unknown. */
@@ -85,7 +92,9 @@ public final class KnownTypes {
 
   private static Stream<ObjectCall> callsIn(OperationModel operation, Arguments arguments) {
     try {
-      return Arrays.stream(operation.bind(arguments)).filter(ObjectCall.class::isInstance).map(ObjectCall.class::cast);
+      return Arrays.stream(operation.bind(arguments))
+          .flatMap(each -> each instanceof List<?> list ? list.stream() : Stream.of(each))
+          .filter(ObjectCall.class::isInstance).map(ObjectCall.class::cast);
     } catch (BadArguments ofAnotherType) { // which has an operation of that name, with other parameters
       return Stream.empty();
     }

@@ -6,9 +6,13 @@ import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.PoolHost;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -17,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus;
  * session ends with its lease, and the objects that it called forget its answers.
  */
 @ApiStatus.Internal
-public final class CallingObject implements ObjectClient, Session.Attachment {
+public final class CallingObject implements ObjectClient, PoolHost, Session.Attachment {
   /** After the host has started, the object must come back within this time. */
   private static final long LEASE_MS = 60_000;
 
@@ -76,6 +80,21 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
   public void call(Call call) {
     session.called();
     router.call(call);
+  }
+
+  @Override
+  public PoolHost poolHost() {
+    return this;
+  }
+
+  @Override
+  public Future<Value> read(CallData question) {
+    return router.read(question);
+  }
+
+  @Override
+  public Future<Void> publish(DictValue types) {
+    return router.offeredActors().publish(types);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.OfferedActors;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.Session;
@@ -251,7 +252,7 @@ public final class Router implements Routes {
     } else if (!directory.takes(call)) {
       return false;
     } else if (!refusesAsStale(call)) {
-      table.sessions().admit(call, () -> table.call(call));
+      table.sessions().admit(call, () -> actors.call(table, call));
     }
     return true;
   }
@@ -322,6 +323,10 @@ public final class Router implements Routes {
     ObjectVerticle object = entry == null ? null : entry.verticle;
     String actor = entry == null ? ActorNames.type(name) : null;
     return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
+  }
+
+  OfferedActors offeredActors() {
+    return actors.offered();
   }
 
   /** Starts to accept calls, after the journal was read. */

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * @param lacks what the last of them does not have; empty if no worker has declined the call
  */
 record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
-  enum Kind { FUNCTION, CLASS, CODE }
+  enum Kind { FUNCTION, CLASS, CODE, ACTOR }
 
   /** That the worker accepts functions by value. */
   static final Need CODE = new Need(Kind.CODE, "");
@@ -26,6 +26,15 @@ record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
 
   static Need typeid(String name) {
     return new Need(Kind.CLASS, name);
+  }
+
+  static Need actor(String type) {
+    return new Need(Kind.ACTOR, type);
+  }
+
+  /** What to tell the operator if no worker meets it. */
+  String missing() {
+    return wasDeclined() ? lacks : "the actor type '" + name + "'";
   }
 
   boolean wasDeclined() {

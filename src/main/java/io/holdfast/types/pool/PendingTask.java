@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** A call for a worker, for as long as its caller waits. */
@@ -28,6 +29,7 @@ final class PendingTask {
   private int attempts;
   private int refusals;
   private long declinedAtMs;
+  private ActorTask actor; // null unless it is a method of an actor
   private TaskAnswer<Value> answer;
   private HoldfastException failure;
 
@@ -51,6 +53,17 @@ final class PendingTask {
     this.deadlineMs = deadlineMs;
     this.caller = caller;
     this.form = form;
+  }
+
+  PendingTask of(ActorTask method, long nowMs) {
+    actor = method;
+    declinedAtMs = nowMs; // it may find no worker at all
+    return this;
+  }
+
+  /** Null unless it is a method of an actor. */
+  ActorTask actor() {
+    return actor;
   }
 
   long id() {
@@ -104,6 +117,9 @@ final class PendingTask {
     worker = by;
     taker = session;
     attempts++;
+    if (actor != null) {
+      actor.sends(List.of());
+    }
     return form.of(attempts, deadlineMs == Call.NO_DEADLINE ? Optional.empty()
         : Optional.of(Math.max(1, deadlineMs - nowMs)));
   }
@@ -167,7 +183,7 @@ final class PendingTask {
 
   /** The reason why the caller leaves says that the call had no effect. */
   HoldfastException told(HoldfastException reason) {
-    return !hasBegun() || reason instanceof Unknown ? reason
+    return !hasBegun() || actor != null || reason instanceof Unknown ? reason
         : new Unknown("a worker had begun to run this call, so it may take effect: " + reason.getMessage());
   }
 }

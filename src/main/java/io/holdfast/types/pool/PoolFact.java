@@ -1,5 +1,6 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.journal.format.SinceProtocol;
 import java.util.List;
 import java.util.Map;
 
@@ -9,6 +10,11 @@ sealed interface PoolFact {
   /** A worker is there. @param digest of its id, which is a secret */
   record WorkerAttached(long worker, String name, String digest, String session, List<String> functions,
       Map<String, HostedClass> classes, boolean code) implements PoolFact {
+  }
+
+  /** A worker runs the actors of this type. */
+  @SinceProtocol(3)
+  record ActorOffered(long worker, String name, HostedClass described) implements PoolFact {
   }
 
   /** A worker takes no more calls. */

@@ -2,28 +2,37 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Wait;
+import io.holdfast.object.PoolBase;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.Use;
 import io.holdfast.types.pool.OfferedCode.AttachedWorker;
+import io.holdfast.types.pool.PoolFact.ActorOffered;
 import io.holdfast.types.pool.PoolFact.ObjectForgotten;
 import io.holdfast.types.pool.PoolFact.TaskOver;
 import io.holdfast.types.pool.PoolFact.TasksTaken;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
 import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.types.pool.PoolFact.WorkerLost;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +54,7 @@ import org.jetbrains.annotations.ApiStatus;
  * that an idle taker could run.
  */
 @ApiStatus.Internal
-public final class PoolObject extends SharedObject<PoolFact> implements SharedPool<Value> {
+public final class PoolObject extends PoolBase<PoolFact> implements SharedPool<Value> {
   private static final int MOST_CALLS = 50_000;
   private static final long MOST_BYTES = 1L << 34;
   private static final int MOST_WORKERS = 10_000;
@@ -59,6 +68,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   private static final int LONGEST_NAME = 255;
   /** Characters of all names and docs that one worker offers. */
   private static final int LONGEST_OFFER = 1 << 18;
+  private static final int MOST_ACTOR_TYPES = 1_000;
   private static final int MOST_SHOWN = 9;
 
   private long mostBytes;
@@ -272,7 +282,7 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
       throw new BadArguments("'thread' is a name without a '/', and 'most' is at least 1 with it");
     }
     WorkerThread thread = worker.thread(ofThread, this::openOnLook);
-    done.forEach(answer -> answered(worker, answer));
+    done.forEach(answer -> answered(worker, session, answer));
     takers.add(session);
     return most == 0
         ? worker.listeners().enterOr(wait, () -> worker.hasNews(thread), List::of,
@@ -304,14 +314,17 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
         + "Attach again, with a new id");
   }
 
-  private void answered(PoolWorker worker, TaskAnswer<Value> answer) {
+  private void answered(PoolWorker worker, String session, TaskAnswer<Value> answer) {
     PendingTask task = tasks.find(answer.id(), worker);
+    if (task != null && task.actor() != null && !task.isTakenBy(session)) {
+      return; // of an earlier attempt, whose messages are gone
+    }
     if (task != null && answer.unstarted().orElse(false)) {
       tasks.takeBack(task);
       task.giveBack();
       tasks.queue(task);
       workers.wakeAll();
-    } else if (task != null && task.need() != null && answer.lacks().isPresent()) {
+    } else if (task != null && task.need() != null && answer.lacks().isPresent() && mayWaitForAnother(task)) {
       tasks.takeBack(task);
       task.decline(task.need().without(worker.number(), shortened(answer.lacks().get()),
           number -> workers.find(number) != null), nowMs());
@@ -322,6 +335,11 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     } else if (worker.wasAbandoned(answer.id())) { // otherwise it was answered before, or another worker runs it now
       forgetUnwanted(worker, answer);
     }
+  }
+
+  /** A method that all workers of its type decline would hold up the other calls of its actor. */
+  private boolean mayWaitForAnother(PendingTask task) {
+    return task.actor() == null || task.worker().isLeaving() || workers.count(task.need()) > 1;
   }
 
   private static void forgetUnwanted(PoolWorker worker, TaskAnswer<Value> answer) {
@@ -375,6 +393,73 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
         Optional.of(tasks.waiting(Need::wasDeclined)).filter(count -> count > 0)));
   }
 
+  // ---------------------------------------------------------------- actors
+
+  @Override
+  public Future<Void> offerActor(String type, String id, HostedClass described) {
+    PoolWorker worker = staying(id);
+    Map<String, HostedClass> own = new HashMap<>(worker.actors());
+    own.put(type, described);
+    requireShort(List.of(), own);
+    described.requireFitForActors(type);
+    if (!workers.offers(Need.actor(type)) && workers.actors().size() >= MOST_ACTOR_TYPES) {
+      throw new TooLarge("the workers offer " + MOST_ACTOR_TYPES + " types of actors, the limit; end some of them");
+    }
+    commit(new ActorOffered(worker.number(), type, described));
+    worker.lookForWork();
+    DictValue all = (DictValue) JavaValues.toValue(workers.actors());
+    return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(all), published -> {
+      if (published.failed()) {
+        throw Call.errorOf(published.cause());
+      }
+      return null;
+    });
+  }
+
+  private PoolWorker staying(String id) {
+    PoolWorker worker = workers.find(id);
+    if (worker == null || worker.isLeaving()) {
+      throw notAttached();
+    }
+    return worker;
+  }
+
+  @Override
+  public Future<ActorOutcome<Value>> act(ActorTurn turn, List<Value> args, Map<String, Value> named, boolean waits) {
+    Need need = Need.actor(turn.type());
+    if (!waits && !workers.offers(need)) {
+      return Future.succeededFuture(ActorTask.lacking(need.missing()));
+    } else if (tasks.waiting(need::equals) >= ActorTask.MOST_WITHOUT_WORKER && !workers.offers(need)) {
+      throw new Unavailable(ActorTask.MOST_WITHOUT_WORKER + " calls wait for " + need.missing() + ", the limit; "
+          + HOW_TO_ATTACH);
+    }
+    long id = newToken();
+    return ask(task(id, need, ActorTask.TRIES, weight(args, named) + Weight.of(turn.state(), mostBytes),
+        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named))
+        .of(new ActorTask(originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
+  }
+
+  @Override
+  public Future<Void> actorSends(String worker, long task, List<ObjectCall> messages) {
+    takenActor(worker, task).sends(messages);
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<ActorReply> actorAsks(String worker, long task, ObjectCall question) {
+    CallData call = takenActor(worker, task).question(question, nowMs());
+    return awaitHost(host -> host.read(call), answer -> answer.failed() ? ActorReply.of(Call.errorOf(answer.cause()))
+        : new ActorReply(answer.result(), "", "", ""));
+  }
+
+  private ActorTask takenActor(String worker, long id) {
+    PendingTask task = tasks.find(id, workers.find(worker));
+    if (task == null || task.actor() == null || !task.isTakenBy(requireHolder().session())) {
+      throw new Cancelled("nobody waits for this method of an actor, or another session runs it; take the next call");
+    }
+    return task.actor();
+  }
+
   // ---------------------------------------------------------------- ends
 
   @Override
@@ -422,6 +507,9 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     if (task.need() != null && task.mayRunAgain()) {
       tasks.queue(task);
       workers.wakeAll();
+    } else if (task.actor() != null) {
+      task.fail(new Failed("RuntimeError", ActorTask.TRIES + " workers were lost while they ran this method, the last "
+          + "one " + worker.name() + ". The call had no effect; see the output of the workers for why they end"));
     } else {
       task.fail(new Unknown("the worker " + worker.name() + " was lost while it ran this call, so nobody knows how far "
           + "it came"));
@@ -434,6 +522,8 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
   protected void apply(PoolFact fact) {
     if (fact instanceof WorkerAttached attached) {
       workers.add(new PoolWorker(attached, openOnLook(), openOnLook(), openOnLook(), openOnLook()));
+    } else if (fact instanceof ActorOffered actor) {
+      workers.find(actor.worker()).offer(actor);
     } else if (fact instanceof WorkerLeaving leaving) {
       workers.find(leaving.worker()).retire();
     } else if (fact instanceof WorkerLost lost) {
@@ -464,7 +554,8 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
 
   @Override
   protected boolean changesState(PoolFact fact) {
-    return fact instanceof WorkerAttached || fact instanceof WorkerLeaving || fact instanceof WorkerLost;
+    return fact instanceof WorkerAttached || fact instanceof WorkerLeaving || fact instanceof WorkerLost
+        || fact instanceof ActorOffered;
   }
 
   @Override
@@ -497,12 +588,12 @@ public final class PoolObject extends SharedObject<PoolFact> implements SharedPo
     return new Use.Pool(tasks.waiting(), tasks.taken(), over, unfit());
   }
 
-  /** The calls that all workers have declined. */
+  /** The calls that all workers have declined, and those of actors without a worker. */
   private Optional<Use.Unfit> unfit() {
-    Predicate<Need> unmet = need -> need.wasDeclined() && !workers.offers(need);
+    Predicate<Need> unmet = need -> (need.wasDeclined() || need.kind() == Need.Kind.ACTOR) && !workers.offers(need);
     List<PendingTask> oldest = tasks.oldest(unmet);
     return oldest.stream().map(PendingTask::declinedAtMs).min(Long::compare).map(sinceMs -> new Use.Unfit(
-        tasks.waiting(unmet), listed(oldest.stream().map(task -> task.need().lacks()).distinct().sorted().toList()),
+        tasks.waiting(unmet), listed(oldest.stream().map(task -> task.need().missing()).distinct().sorted().toList()),
         nowMs() - sinceMs));
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.WaitLine;
+import io.holdfast.types.pool.PoolFact.ActorOffered;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
 import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.value.Value;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ final class PoolWorker {
 
   private final WorkerAttached attached;
   private final Set<Need> offers = new HashSet<>();
+  private final Map<String, HostedClass> actors = new TreeMap<>();
   private final WorkerThread any; // for all that belongs to no thread
   private final Map<String, WorkerThread> threads = new HashMap<>(); // that have objects of their own, by name
   private final WaitLine listeners;
@@ -69,7 +72,18 @@ final class PoolWorker {
 
   /** The facts that give a pool this worker. */
   Stream<PoolFact> facts() {
-    return leaving ? Stream.of(attached, new WorkerLeaving(number())) : Stream.of(attached);
+    return leaving ? Stream.of(attached, new WorkerLeaving(number())) : Stream.concat(Stream.of(attached),
+        actors.entrySet().stream().map(each -> new ActorOffered(number(), each.getKey(), each.getValue())));
+  }
+
+  void offer(ActorOffered actor) {
+    actors.put(actor.name(), actor.described());
+    offers.add(Need.actor(actor.name()));
+  }
+
+  /** The classes of its actors, by type. */
+  Map<String, HostedClass> actors() {
+    return actors;
   }
 
   String digest() {
@@ -174,6 +188,7 @@ final class PoolWorker {
   void retire() {
     leaving = true;
     offers.clear();
+    actors.clear();
   }
 
   /** Its session has ended. Those who still take calls for it are told, and those who wait for its end. */

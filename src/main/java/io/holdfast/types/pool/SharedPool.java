@@ -2,6 +2,7 @@ package io.holdfast.types.pool;
 
 import io.holdfast.model.Default;
 import io.holdfast.model.Names;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
@@ -83,4 +84,23 @@ public interface SharedPool<V> {
       + "is not attached.")
   Future<List<WorkerTask<V>>> take(String worker, @Default("[]") List<TaskAnswer<V>> done, @Default("1") int most,
       Wait wait, @Default("\"\"") String thread);
+
+  @Operation(value = "Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts "
+      + "use only the pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached.",
+      grows = true)
+  Future<Void> offerActor(String type, String worker, HostedClass described);
+
+  @Operation(value = "For hosts: has a worker run a method of an actor with this state, and returns what it wants to "
+      + "change. Stores nothing. With 'waits', it waits while no worker offers the type.", grows = true)
+  Future<ActorOutcome<V>> act(ActorTurn turn, @Default("[]") List<V> args, @Default("{}") Map<String, V> named,
+      @Default("true") boolean waits);
+
+  @Operation(value = "Hands in all messages of the method of an actor that this session has taken, before its answer. "
+      + "A user needs the permission for each of them. Fails with Cancelled if nobody waits for the method.",
+      grows = true)
+  Future<Void> actorSends(String worker, long task, List<ObjectCall> messages);
+
+  @Operation("Calls an operation that only reads, for the method of an actor that this session has taken. Returns its "
+      + "result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method.")
+  Future<ActorReply> actorAsks(String worker, long task, ObjectCall question);
 }

@@ -13,14 +13,15 @@ import java.util.Optional;
  * @param unstarted true if the worker gives the call back before it has begun: another may take it
  * @param lacks what the worker would need to begin the call, such as {@code module 'staff'}. The call then waits for
  *     another worker. Hosts before version 0.3 ignore this and take the error
+ * @param effects of a method of an actor; empty if it has none
  */
 public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
-    Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks) {
+    Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks, @AbsentIfEmpty Optional<ActorEffects> effects) {
 
   /** The answer of a worker that lacks nothing. */
   public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
       Optional<Boolean> unstarted) {
-    this(id, result, error, object, unstarted, Optional.empty());
+    this(id, result, error, object, unstarted, Optional.empty(), Optional.empty());
   }
 
   /** The answer to a call that has run. */

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a worker takes. The first four are calls, and the worker answers each with a {@link TaskAnswer}. The other two
+ * What a worker takes. The first five are calls, and the worker answers each with a {@link TaskAnswer}. The other two
  * are news without an answer.
  *
  * @param <V> the class of arguments
  */
 public sealed interface WorkerTask<V> permits WorkerTask.CallFunction, WorkerTask.RunCode, WorkerTask.MakeObject,
-    WorkerTask.CallMethod, WorkerTask.ForgetObject, WorkerTask.CancelTask {
+    WorkerTask.CallMethod, WorkerTask.CallActor, WorkerTask.ForgetObject, WorkerTask.CancelTask {
 
   /**
    * Run a function that the worker offers.
@@ -37,6 +37,10 @@ public sealed interface WorkerTask<V> permits WorkerTask.CallFunction, WorkerTas
   /** Call a method. @param object the worker's own id of the object */
   record CallMethod<V>(long id, String object, String method, List<V> args, Map<String, V> named,
       Optional<Long> timeout) implements WorkerTask<V> {
+  }
+
+  /** Run a method of an actor. Only workers that have called {@code offer_actor} get this. */
+  record CallActor<V>(long id, ActorTurn turn, List<V> args, Map<String, V> named) implements WorkerTask<V> {
   }
 
   /** One of those who had got this object no longer needs it. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The workers that are attached to a pool. */
@@ -33,7 +34,7 @@ final class Workforce {
     List<Need> offered = List.copyOf(worker.offers());
     worker.retire();
     for (Need need : offered) {
-      if (missing.size() < MOST_MISSING && !offers(need)) {
+      if (need.kind() != Need.Kind.ACTOR && missing.size() < MOST_MISSING && !offers(need)) {
         missing.put(need, nowMs);
       }
     }
@@ -96,6 +97,13 @@ final class Workforce {
     Set<String> functions = new TreeSet<>();
     byDigest.values().forEach(worker -> functions.addAll(worker.functions()));
     return functions;
+  }
+
+  /** The types of actors that they offer, each with the methods of all its versions. */
+  Map<String, HostedClass> actors() {
+    Map<String, HostedClass> all = new TreeMap<>();
+    byDigest.values().forEach(worker -> worker.actors().forEach((type, its) -> all.merge(type, its, HostedClass::and)));
+    return all;
   }
 
   /** A call has come: who is idle and can run it looks for work. The next call goes to another. */

@@ -1,0 +1,246 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.error.ErrorCode;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.ActorEffects.NewReminder;
+import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorReply;
+import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.types.pool.SharedPool;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * One operation of an actor whose code is in workers. The pool gives the state and the call to a worker, whose answer
+ * becomes the {@link Effects}. Nothing has changed before these are committed, so any attempt may be repeated.
+ */
+final class WorkerTurn {
+  /** The operation by which such an actor hears of a refusal. No actor can send a name like this. */
+  static final String REFUSED = "$refused";
+
+  private static final OperationModel ACT = TypeModel.of(SharedPool.class).operation("act");
+  /** Before the label of one of Holdfast's errors that a method has raised. */
+  private static final String OWN_ERROR = "holdfast.";
+  private static final long FIRST_PAUSE_MS = 20;
+  private static final long LONGEST_PAUSE_MS = 1_000;
+
+  private final LoadedActor home;
+  private final Call call;
+  private final String method;
+  private final Effects effects;
+  private final Origin origin;
+  private final Promise<Value> result = Promise.promise();
+  private PromisedCall attempt; // this and the next: on the loop of the actor
+  private long pauseMs = FIRST_PAUSE_MS;
+
+  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin) {
+    this.home = home;
+    this.call = call;
+    this.method = method;
+    this.effects = effects;
+    this.origin = origin;
+  }
+
+  /** The message by which an actor tells itself of a refusal: no turn that stores one can wait for a worker. */
+  static MessageSent refusal(String actor, ObjectCall refused, HoldfastException why) {
+    Function<Value, MessageSent> with = args -> new MessageSent(0,
+        ObjectCall.of(actor, REFUSED, refused.object(), refused.op(), args, ActorReply.of(why)), false);
+    try {
+      MessageSent whole = with.apply(refused.args());
+      ActorObject.STORED.facts().encode(whole);
+      return whole;
+    } catch (RuntimeException nestedTooDeep) {
+      return with.apply(Value.list());
+    }
+  }
+
+  /** For the operator, when the message of a {@link #refusal} has failed. */
+  static String unhandled(ObjectCall refusal, HoldfastException raised) {
+    Arguments parts = Arguments.of(refusal.args());
+    return "has called " + JavaValues.toJava(parts.value(0)) + "." + JavaValues.toJava(parts.value(1))
+        + ", which failed. Its refused() has raised " + ActorObject.shown(raised);
+  }
+
+  /** Completes on any thread. */
+  Future<Value> run() {
+    if (method.equals(REFUSED) && !(call instanceof MessageRelay.Attempt)) {
+      throw new Denied("only the host calls " + call + "; call a method of the actor");
+    }
+    send();
+    call.onCancel(() -> home.run(this::cancel));
+    return result.future();
+  }
+
+  void cancel() {
+    if (result.tryFail(new Cancelled(call + " was cancelled, and had no effect")) && attempt != null) {
+      attempt.cancel();
+    }
+  }
+
+  private void send() {
+    if (!result.future().isComplete()) {
+      attempt = new PromisedCall(new CallData(CallTarget.of(SharedPool.WORKERS), ACT.name(), arguments(),
+          Caller.anonymous(), call.deadlineMs(), null, origin));
+      attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
+      home.cell.shard.table().host().deliver(attempt, false);
+    }
+  }
+
+  private Arguments arguments() {
+    Arguments given = call.arguments();
+    List<Value> args = new ArrayList<>();
+    Map<Value, Value> named = new LinkedHashMap<>();
+    for (int i = 0; i < given.size(); i++) {
+      if (given.name(i) == null) {
+        args.add(given.value(i));
+      } else {
+        named.put(Value.of(given.name(i)), given.value(i));
+      }
+    }
+    ActorData data = home.object().data();
+    Map<String, Long> reminders = data.reminders().keySet().stream().map(effects::reminder).filter(Objects::nonNull)
+        .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
+    StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
+    ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
+        home.clock().wallMs());
+    // Only so many reminders run at a time, so one that waited would hold up those of other types.
+    return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named),
+        Value.of(!(call instanceof ReminderCall)));
+  }
+
+  private void failed(HoldfastException why) {
+    long leftMs = call.deadlineMs() == Call.NO_DEADLINE ? Long.MAX_VALUE : call.deadlineMs() - home.clock().nowMs();
+    if (why instanceof Failed raised) {
+      result.tryFail(Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
+          .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised));
+    } else if (why instanceof Timeout || leftMs <= 0) {
+      result.tryFail(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
+          + "'holdfast top' says if no worker offers the type " + home.code().name()));
+    } else if (why instanceof TooLarge || why instanceof BadArguments) {
+      result.tryFail(why);
+    } else { // the pool is full, or is moving to the next leader
+      home.clock().after(Math.min(pauseMs, leftMs), this::send);
+      pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    }
+  }
+
+  private void answered(Value answer) {
+    try {
+      ActorOutcome<?> outcome = (ActorOutcome<?>) ACT.resultObject(answer);
+      String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
+      home.stateIsUnfit(unfit);
+      if (unfit != null) {
+        throw new Unavailable(call + " did not run: " + unfit);
+      }
+      outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
+      result.tryComplete((Value) outcome.result());
+    } catch (RuntimeException refused) {
+      result.tryFail(refused);
+    }
+  }
+
+  private void note(ActorEffects wanted, List<ObjectCall> messages) {
+    if (wanted.deleted()) {
+      effects.deleteStored();
+    }
+    wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state)));
+    wanted.cancelled().forEach(effects::cancelReminder);
+    wanted.reminders().forEach(this::remind);
+    for (int i = 0; i < messages.size(); i++) {
+      if (wanted.toActors().get(i) && !method.equals(REFUSED)) {
+        requireOperation(messages.get(i));
+      }
+      effects.send(messages.get(i), wanted.toActors().get(i));
+    }
+  }
+
+  private void remind(NewReminder reminder) {
+    ObjectCall own = new ObjectCall(home.name(), reminder.op(), reminder.args());
+    if (home.cell.shard.table().classes().lacks(home.code().name(), own.op())) {
+      throw new BadArguments("a reminder calls a method of its actor, and " + home.code().name() + " has no '"
+          + HoldfastException.shortened(own.op()) + "'; check the name");
+    }
+    Arguments.of(own.args());
+    reminder.everyMs().ifPresentOrElse(ms -> effects.remindEvery(reminder.name(), reminder.atMs(), ms, own),
+        () -> effects.remind(reminder.name(), reminder.atMs(), 0, own));
+  }
+
+  /** A message waits for a class that has its operation. With a misspelled name, that would be for ever. */
+  private void requireOperation(ObjectCall message) {
+    boolean isTriedAgain = call instanceof ReminderCall || Caller.isOfMessages(call.caller().session());
+    ActorNames.key(message.object());
+    String type = ActorNames.type(home.requireClassOf(message.object(), isTriedAgain));
+    if (home.cell.shard.table().classes().lacks(type, message.op())) {
+      String why = call + " had no effect: it sends '" + HoldfastException.shortened(message.op()) + "' to "
+          + message.object() + ", whose class has no such method; check the name, or run the class that has it";
+      throw isTriedAgain ? new Unavailable(why) : new NoSuchOperation(why);
+    }
+  }
+
+  private StateSet storable(long version, DictValue state) {
+    if (version < 1 || !state.entries().keySet().stream().allMatch(StringValue.class::isInstance)) {
+      throw new BadArguments("a state has a version of 1 or more, and names as keys; correct the worker");
+    }
+    long bytes = 0;
+    long most = 0;
+    Value largest = null;
+    for (Map.Entry<Value, Value> part : state.entries().entrySet()) {
+      int size = sizeOf(part.getKey(), part.getValue());
+      largest = size > most ? part.getKey() : largest;
+      most = Math.max(most, size);
+      bytes += size;
+    }
+    if (bytes > StateModel.MOST_BYTES) {
+      throw new TooLarge("the state of '" + home.name() + "' has " + bytes + " bytes as JSON, most of them in the "
+          + "attribute " + largest + ", and the limit is " + StateModel.MOST_BYTES + "; keep less in one actor. The "
+          + "call had no effect");
+    }
+    return new StateSet(version, state);
+  }
+
+  private int sizeOf(Value name, Value part) {
+    try { // nested as deep as in a task, so that a worker can get what is stored
+      return ValueJson.toBytes(Value.list(Value.list(Value.list(Value.list(name, part))))).length;
+    } catch (RuntimeException e) {
+      throw new Failed("TypeError", "the attribute " + name + " of '" + home.name() + "' cannot be stored: "
+          + e.getMessage() + ". The call had no effect");
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.actor.ActorClasses;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The types of actors that workers have offered. They are in a durable dict, so that their calls wait for a worker also
+ * after a restart. The host that has the dict tells the other nodes its version, and these read it when that has
+ * changed. Where no worker has ever offered a type, there is no dict and no message. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class OfferedActors {
+  private static final Logger log = LoggerFactory.getLogger(OfferedActors.class);
+  private static final String NAME = "holdfast.actor-types";
+  private static final String VERSION = "actors.offered";
+  private static final int MOST_TYPES = 1_000;
+  private static final long LONGEST_READ_MS = 5_000;
+  /** A silent node must not keep a worker from attaching. */
+  private static final long LONGEST_TELLING_MS = 2_000;
+
+  private final ActorClasses classes;
+  private final LocalObjects objects;
+  private final Directory directory;
+  private final Scheduler clock;
+  private final Consumer<Call> router;
+  private final Set<String> told = ConcurrentHashMap.newKeySet(); // questions must not pile up at a silent node
+  private final Map<String, List<Runnable>> held = new ConcurrentHashMap<>(); // by type; changed under its own lock
+  private volatile Value version = Value.none(); // of the dict, when it was read last
+  private volatile boolean hasRead;
+  private Future<Void> latest = Future.succeededFuture(); // guarded by this
+
+  OfferedActors(ActorClasses classes, LocalObjects objects, Directory directory, Scheduler clock,
+      Consumer<Call> router) {
+    this.classes = classes;
+    this.objects = objects;
+    this.directory = directory;
+    this.clock = clock;
+    this.router = router;
+    directory.answer(VERSION, (from, said) -> catchUp(said.get(0)).map(Value.none()));
+  }
+
+  /** Stores these types. Completes when the nodes know them. */
+  public Future<Void> publish(DictValue types) {
+    return inOrder(() -> {
+      if (classes.countWith(types) > MOST_TYPES) {
+        throw new TooLarge("workers have offered " + MOST_TYPES + " types of actors, the limit; remove unused ones "
+            + "with 'holdfast call " + NAME + " pop TYPE'");
+      }
+      return call("", "create", Value.of("dict"), Value.of(NAME)).compose(made -> call(NAME, "update", types))
+          .compose(stored -> read());
+    }).compose(known -> clock.atMost(LONGEST_TELLING_MS,
+        Future.join(directory.otherNodes().stream().map(this::tell).toList())));
+  }
+
+  /** Call it at the start, and every second. Completes when this host knows what its own dict has. */
+  public Future<Void> look() {
+    LocalObject dict = objects.entry(NAME);
+    return dict == null ? Future.succeededFuture() : dict.made().compose(running -> {
+      directory.otherNodes().stream().filter(told::add)
+          .forEach(node -> tell(node).onComplete(done -> told.remove(node)));
+      return catchUp(versionHere());
+    }).otherwiseEmpty();
+  }
+
+  /** Runs a call of an actor. If its class is unknown, this node may have just started, and reads the dict first. */
+  void whenKnown(String type, Runnable call) {
+    if (!held.containsKey(type) && (classes.model(type) != null || directory.decides() && !objects.has(NAME))) {
+      call.run();
+      return;
+    }
+    synchronized (held) {
+      List<Runnable> calls = held.computeIfAbsent(type, first -> new ArrayList<>());
+      calls.add(call);
+      if (calls.size() > 1) {
+        return;
+      }
+    }
+    inOrder(this::read).onComplete(done -> {
+      synchronized (held) {
+        held.get(type).forEach(Runnable::run);
+        held.remove(type); // last, so that no call overtakes them
+      }
+    });
+  }
+
+  /** The next host of this Vert.x instance may have another journal. */
+  void close() {
+    if (hasRead) {
+      classes.offered(DictValue.of(), 0, (type, why) -> { });
+    }
+  }
+
+  /** Read from another thread, it may be a moment old. The next look makes up for that. */
+  private Value versionHere() {
+    ObjectVerticle dict = objects.running(NAME);
+    return dict == null ? Value.none() : Value.of(dict.runtime().incarnation() + "." + dict.runtime().factNumber());
+  }
+
+  private Future<Value> tell(String node) {
+    Question question = new Question(VERSION, versionHere());
+    directory.forward(node, question);
+    return question.answer();
+  }
+
+  private Future<Void> catchUp(Value now) {
+    return inOrder(() -> now.equals(version) ? Future.succeededFuture()
+        : read().andThen(done -> version = done.succeeded() ? now : version));
+  }
+
+  private Future<Void> read() {
+    return call(NAME, "copy").map(types -> {
+      hasRead = true;
+      classes.offered((DictValue) types, MOST_TYPES, (type, why) ->
+          log.warn("the entry {} of '{}' is ignored: {}", HoldfastException.shortened(type.toString()), NAME, why));
+      return null;
+    });
+  }
+
+  /** An earlier read must not replace a later one. */
+  private Future<Void> inOrder(Supplier<Future<Void>> step) {
+    Promise<Void> done = Promise.promise();
+    Future<Void> before;
+    synchronized (this) {
+      before = latest;
+      latest = done.future();
+    }
+    before.transform(over -> step.get()).onComplete(done);
+    return done.future();
+  }
+
+  private Future<Value> call(String object, String operation, Value... arguments) {
+    PromisedCall call = new PromisedCall(new CallData(CallTarget.of(object), operation,
+        Arguments.positional(arguments), Caller.anonymous(), clock.nowMs() + LONGEST_READ_MS, null, null));
+    router.accept(call);
+    return call.answer();
+  }
+}

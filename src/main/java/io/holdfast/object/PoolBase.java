@@ -1,0 +1,44 @@
+package io.holdfast.object;
+
+import io.holdfast.model.Names;
+import io.holdfast.model.Origin;
+import io.holdfast.model.Wait;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Gives a pool its {@link PoolHost}, which the types of users must not have.
+ *
+ * @param <F> the type of its facts
+ */
+@ApiStatus.Internal
+public abstract class PoolBase<F> extends SharedObject<F> {
+  /** The operation that has led to the running call; null for none. */
+  protected final Origin originOfCall() {
+    return turn().current().origin();
+  }
+
+  /** Parks the caller until the host has done something. Other calls run meanwhile. */
+  protected final <T, R> Future<R> awaitHost(Function<PoolHost, Future<T>> request,
+      Function<AsyncResult<T>, R> result) {
+    ObjectEnvironment host = turn().live().host;
+    Promise<T> done = Promise.promise();
+    WaitLine line = openOnLook();
+    Future<R> answer = line.park(Wait.forever(), done.future()::isComplete, () -> null,
+        () -> result.apply(done.future()), () -> { });
+    host.run(() -> Future.succeededFuture().compose(now -> request.apply(host.client().poolHost()))
+        .onComplete(outcome -> host.run(() -> turn().next(() -> {
+          done.handle(outcome);
+          line.look();
+        }))));
+    return answer;
+  }
+
+  /** Whether this is the pool that runs the actors of the host. */
+  protected final boolean runsActors() {
+    return turn().live().name.equals(Names.WORKERS);
+  }
+}

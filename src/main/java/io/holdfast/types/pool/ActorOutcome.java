@@ -1,0 +1,15 @@
+package io.holdfast.types.pool;
+
+import io.holdfast.model.ObjectCall;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What has become of a method of an actor. Nothing of it is stored yet.
+ *
+ * @param effects empty if it has only read
+ * @param lacks what the workers would need to run it; empty if it has run
+ */
+public record ActorOutcome<V>(V result, Optional<ActorEffects> effects, List<ObjectCall> messages,
+    Optional<String> lacks) {
+}
