@@ -24,6 +24,7 @@ TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every 
 CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
+    "Actors": [holdfast.Actor, holdfast.Message, holdfast.ActorKit],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable],
@@ -32,6 +33,7 @@ DOCUMENTED = [each for classes in CHAPTERS.values() for each in classes]
 FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool: aio_pool.Pool,
                proxies.Inner: aio_proxies.Inner, **{each: getattr(aio_proxies, each.__name__) for each in PROXIES}}
 FOR_ASYNCIO[_operations.NamespaceOperations] = FOR_ASYNCIO.pop(proxies.Namespace)  # it has methods, not attributes
+CONSTRUCTED = (manager.Manager, holdfast.ActorKit)
 INTERNAL = {"Pipeline.call", "Pipeline.release", "Together.add", "Together.result"}  # only proxies call them
 INTRODUCTION = """\
 # Python reference
@@ -48,9 +50,10 @@ The classes, methods and errors of the package `holdfast`. Start with [the guide
 | `timeout=None` | the call sets no time limit |
 | `Address` | a tuple of host and port |
 | `Key` | the key of an actor: a text or a whole number |
+| `A`, `B` | classes of your actors |
 | `K`, `V` | the types of your keys and values |
 
-[The manager](#the-manager) · [Proxies](#proxies) · [What methods return](#what-methods-return) ·
+[The manager](#the-manager) · [Proxies](#proxies) · [Actors](#actors) · [What methods return](#what-methods-return) ·
 [Functions](#functions) · [Result dicts](#result-dicts) · [Errors](#errors) · [asyncio](#asyncio)
 """
 
@@ -83,7 +86,7 @@ def ancestors(kind: Class) -> List[Class]:
 def code(node: ast.AST) -> str:
     """Without what only the package's own imports need: quotes around types, and aliases such as ListOf."""
     text = re.sub(r"'([A-Z][\w\[\], ]*)'", r"\1", ast.unparse(node))
-    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b|^(?:self|cls)\b(?:: M)?(?:, )?", "", text)
+    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b|^(?:self|cls)\b(?:: (?:M|A|Type\[A]))?(?:, )?", "", text)
     return text.replace("Watched", "Held")
 
 
@@ -158,7 +161,7 @@ def section(kind: Class) -> Iterator[str]:
         yield "See also %s: all of that applies here." % link(parent)
     if fields(kind):
         yield "Fields: %s." % fields(kind)
-    constructor = [member(methods(own)["__init__"], "Manager")] if kind is manager.Manager else []
+    constructor = [member(methods(own)["__init__"], title(kind))] if kind in CONSTRUCTED else []
     yield from table_of([*constructor, *public(own).values()])
     special = [name for name in methods(own) if name.startswith("__") and name not in ("__init__", "__reduce__")]
     if special:
@@ -187,7 +190,7 @@ def error(name: str) -> Sequence[str]:
 
 
 def blocks() -> Iterator[str]:
-    exported = [getattr(holdfast, name) for name in holdfast.__all__]
+    exported = [getattr(holdfast, name) for name in [*holdfast.__all__, "reads", "returned"]]
     yield INTRODUCTION.rstrip()
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter
