@@ -39,6 +39,7 @@ class Office(SyncManager):
 
 
 Office.register("Account", Account)
+Office.register("account")  # of durable_work.py
 
 if __name__ == "__main__":
     sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "src", "test", "python"))

@@ -30,14 +30,15 @@ def computing(accounts, count, number):
 
 
 @contextlib.contextmanager
-def workers(server, processes):
+def workers(server, processes, module="work"):
     """So many for objects and as many for functions; they end with the block."""
     at = "%s:%d" % server.manager.address
     with tempfile.NamedTemporaryFile() as key_file:
         key_file.write(multiprocessing.current_process().authkey)
         key_file.flush()
-        process = subprocess.Popen([sys.executable, WORKER, "work", "--at", at, "--authkey-file", key_file.name,
-                                    "--processes", str(processes)], stdout=subprocess.PIPE, cwd=HERE)
+        process = subprocess.Popen([sys.executable, WORKER, module, "--at", at, "--authkey-file", key_file.name,
+                                    "--processes", str(processes)], stdout=subprocess.PIPE, cwd=HERE,
+                                   env=dict(os.environ, PYTHONPATH=os.path.dirname(os.path.dirname(WORKER))))
         try:
             for _ in range(2 * processes):
                 if not process.stdout.readline().startswith(b"READY"):
@@ -62,6 +63,21 @@ def objects(figures):
     own = {server: [server.manager.Account() for _ in range(clients)] for server in (here, theirs)}
     a, b = figures.rounds(1 if quick else 7, lambda s: together(s, clients, computing, own[s], operations)[0])
     figures.compare("methods that compute for 1 ms, %d clients" % clients, a, b, 1.5)
+
+
+def actors(figures: Figures) -> None:
+    quick = figures.quick
+    here, theirs = figures.servers["here"], figures.servers["theirs"]
+    clients, operations = (4, 10) if quick else (16, 100)
+    own = {here: [here.manager.account(number) for number in range(clients)],
+           theirs: [theirs.manager.Account() for _ in range(clients)]}
+    timed(100 if quick else 20_000, lambda i: own[here][0].add(1))
+    a, b = figures.rounds(1 if quick else 7, lambda s: together(s, clients, computing, own[s], operations)[0])
+    figures.compare("durable actors, 1 ms, %d clients" % clients, a, b, 1)
+
+    kinds = Figures(own[here][0], here.manager.Account(), quick)
+    a, b = kinds.rounds(1 if quick else 15, lambda account: timed(100 if quick else 1000, lambda i: account.add(1)))
+    kinds.compare("durable actor vs. worker's object, 1 client", a, b, 0.5)
 
 
 def pools(figures, pool, stock):
@@ -99,6 +115,8 @@ def main():
         print("%-44s %13s %13s %9s" % ("median", "Holdfast", "CPython", "ratio"))
         with workers(here, OBJECT_PROCESSES):
             objects(figures)
+            with workers(here, OBJECT_PROCESSES, "durable_work"):
+                actors(figures)
         with workers(here, FUNCTION_PROCESSES), multiprocessing.Pool(FUNCTION_PROCESSES) as stock:
             pools(figures, here.manager.Pool(), stock)
 

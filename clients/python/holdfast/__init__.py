@@ -6,8 +6,9 @@
         jobs = m.named("jobs").Queue(maxsize=10)
         jobs.put({"id": 1})
 """
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from .actor_proxies import returned as returned
 from .calls import Answer, Fact, State, Successor, batch, guarded, watch, within
 from .errors import (BadArguments, Broken, Cancelled, Denied, Empty, Failed, Full, Gap, HoldfastError, NoSuchObject,
                      NoSuchOperation, NotOwner, ObjectGone, RemoteTraceback, ShutDown, StaleToken, Timeout, TooLarge,
@@ -18,6 +19,10 @@ from .proxy import Proxy, pinned
 from .proxies import operations_of
 from .unreadable import Unreadable
 from .versions import version as _version
+
+if TYPE_CHECKING:
+    from .actor_kit import ActorKit as ActorKit
+    from .actors import Actor as Actor, Message as Message, reads as reads
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
@@ -32,4 +37,7 @@ def __getattr__(name: str) -> Any:
     if name == "aio":  # not every program needs asyncio, which takes longer to import than all of this
         import importlib
         return importlib.import_module("holdfast.aio")
+    if name in ("Actor", "ActorKit", "Message", "reads"):  # likewise
+        import importlib
+        return getattr(importlib.import_module("holdfast.actor_kit" if name == "ActorKit" else "holdfast.actors"), name)
     raise AttributeError("module 'holdfast' has no attribute '%s'" % name)

@@ -1,10 +1,11 @@
 """The name of an actor is TYPE/KEY. clients/contract/README.md has the rule."""
 import re
-from typing import Union
+from typing import Any, Dict, Union
 
 from .values import Reference
 
 Key = Union[str, int]
+defined: Dict[str, Any] = {}  # the latest class of each type of actors that this program has defined
 
 # A fixed list and no categories of Unicode, because those grow: a key has the same name in every client and version.
 _ESCAPED = re.compile(
@@ -13,8 +14,12 @@ _ESCAPED = re.compile(
     r"\U0001BCA0-\U0001BCA3\U0001D173-\U0001D17A\U000E0001\U000E0020-\U000E007F]")
 
 
-def actor_at(type: str, key: Key) -> Reference:
-    """The reference to an actor. It has no incarnation, because it means the name."""
+def actor_at(type: Any, key: Key) -> Reference:
+    """The reference to an actor. It has no incarnation, because it means the name. @param type: text, or a class"""
+    if hasattr(type, "use_factory"):
+        if not type._type:
+            raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…")' % ((type.__name__,) * 2))
+        type = type._type
     if not isinstance(type, str) or not type or "/" in type:
         raise TypeError("the type of an actor is text without a slash, such as 'cart', not %r" % (type,))
     if isinstance(key, bool) or not isinstance(key, (str, int)):

@@ -7,32 +7,38 @@
 A task that is cancelled cancels its call on the host. If the call had taken effect already, that is undone: the item of
 a queue goes back, a lock is released."""
 import asyncio
+import functools
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, List, Optional, Sequence, Tuple, Type, TypeVar, Union
+from typing import Coroutine, cast, overload
 
 from ._aio_objects import Objects
 from ._aio_operations import HostOperations
 from .actor_names import Key, actor_at, proxy_type
+from .actor_proxies import OwnActors, own_error
 from .aio_connection import Connection
 from .aio_holds import Held
 from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
 from .calls import batch, guarded, watch, within
-from .errors import Denied, HoldfastError
+from .errors import Denied, Failed, HoldfastError
 from .keys import given_key, trimmed
 from .locks import WORKERS
 from .manager import Registry
 from .options import given as given_options, lifetime
 from .protocol import Address, Settings, addresses_of, prefix_of
-from .proxy import HOST, Asked, Life
+from .proxy import HOST, MOST_MADE, Asked, Life
 from .times import Time, in_seconds
 from .together import Together
 from .values import Reference, encoded
 
 if TYPE_CHECKING:
+    from .actors import Actor
     from .aio_pool import Pool
     from .holds import Watched
 
+A = TypeVar("A", bound="Actor")
+T = TypeVar("T")
 M = TypeVar("M", bound="Manager")
 
 
@@ -92,6 +98,7 @@ class Manager(Registry, _Objects):
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
                  lease: Time = 10.0, patience: Time = 30.0,
                  instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None) -> None:
+        self._actors = OwnActors()
         self._host: Any = None  # a private one
         self._given = b"" if address is None else given_key(authkey)
         settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
@@ -128,9 +135,25 @@ class Manager(Registry, _Objects):
         proxy._found((at, None, Asked("", {}, None, self._line.session.begun)))
         return proxy
 
-    def actor(self, type: str, key: Key) -> Remote:
+    @overload
+    def actor(self, type: Type[A], key: Key) -> A: ...
+
+    @overload
+    def actor(self, type: str, key: Key) -> Remote: ...
+
+    def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The actor of this type and key: `await m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
-        return Remote(self._line, actor_at(type, key))
+        at, kind = actor_at(type, key), Remote if isinstance(type, str) else _proxy_class(cast(Any, type))
+
+        async def offered() -> Found:
+            await self.run_actors(*self._actors.missing())
+            return at, None, None
+        is_ready = self._host is None or not self._actors.missing()
+        return kind(self._line, at) if is_ready else kind(self._line, None, offered)
+
+    async def run_actors(self, *classes: Type["Actor"]) -> None:
+        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
+        await asyncio.to_thread(self._actors.run, self._line.settings, classes)
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> "Pool":
@@ -190,6 +213,8 @@ class Manager(Registry, _Objects):
 
     async def shutdown(self) -> None:
         """Ends the session: the host releases what this program held."""
+        if self._actors.are_running():
+            await asyncio.to_thread(self._actors.close)
         await self._line.close()
         if self._host is not None:
             host, self._host = self._host, None
@@ -205,6 +230,34 @@ class Manager(Registry, _Objects):
 
     async def __aexit__(self, *error: Any) -> None:
         await self.shutdown()
+
+
+@functools.lru_cache(maxsize=None)
+def _proxy_class(kind: Any) -> Any:
+    """Of the proxies for the actors of this class."""
+    class ActorProxy(Remote):
+        __slots__ = ()
+
+        async def _run(self, op: str, rest: str, tries: int = MOST_MADE) -> Any:
+            try:
+                return await super()._run(op, rest, tries)
+            except Failed as failed:
+                error = own_error(kind, failed)
+            raise error
+    return ActorProxy
+
+
+@overload
+async def returned(call: Coroutine[Any, Any, T]) -> T: ...
+
+
+@overload
+async def returned(call: T) -> T: ...
+
+
+async def returned(call: Any) -> Any:
+    """Awaits the call of an actor's method. It tells a type checker that this is right for one that is not async."""
+    return await call
 
 
 def operations_of(namespace: Namespace) -> Namespace:

@@ -1,9 +1,11 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
+from typing import cast, overload
 
 from ._operations import HostOperations
 from .actor_names import Key, actor_at
+from .actor_proxies import OwnActors, proxy_class
 from .calls import guarded
 from .errors import BadArguments, Denied
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
@@ -20,8 +22,10 @@ from .together import Together
 from .values import Reference, encoded
 
 if TYPE_CHECKING:
+    from .actors import Actor
     from .holds import Watched
 
+A = TypeVar("A", bound="Actor")
 M = TypeVar("M", bound="Manager")
 
 
@@ -151,6 +155,7 @@ class Manager(Registry, _Objects):
             for longer, it loses its locks after the lease. Not for programs with long calls of native code, which may
             stop all threads
         """
+        self._actors = OwnActors()
         self._host: Any = None
         if address is None:
             from .private import PrivateHost
@@ -198,9 +203,23 @@ class Manager(Registry, _Objects):
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
         return _found(self._line, name)
 
-    def actor(self, type: str, key: Key) -> Remote:
-        """The actor of this type and key: `m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
-        return Remote(self._line, actor_at(type, key))
+    @overload
+    def actor(self, type: Type[A], key: Key) -> A: ...
+
+    @overload
+    def actor(self, type: str, key: Key) -> Remote: ...
+
+    def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
+        """The actor of this type and key: `m.actor("cart", "42").add("tea", 2)`. Its first call makes it. With a
+        class in place of the type, type checkers know its methods. A private host runs the program's own classes."""
+        at = actor_at(type, key)
+        if self._host is not None and self._actors.missing():
+            self._actors.run(self._line.settings, self._actors.missing())
+        return (Remote if isinstance(type, str) else proxy_class(cast(Any, type)))(self._line, at)
+
+    def run_actors(self, *classes: Type["Actor"]) -> None:
+        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
+        self._actors.run(self._line.settings, classes)
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
              initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> Any:
@@ -229,6 +248,7 @@ class Manager(Registry, _Objects):
 
     def shutdown(self) -> None:
         """Ends the session: the host releases what this program held. Ends a private host."""
+        self._actors.close()
         self._line.close()
         if self._host is not None:
             self._host.stop()

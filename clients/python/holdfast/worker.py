@@ -10,6 +10,7 @@ has a thread of its own, so its methods run one at a time. With
 
 the worker offers what the manager class Office of the module server has registered; its objects run as in CPython's own
 manager server. Either way the worker also runs the tasks of every m.Pool() of the host, and the actions of barriers.
+It runs the actors of the module, too: the classes that extend holdfast.Actor.
 
 This is one file that needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it asks
 the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
@@ -395,6 +396,7 @@ class Worker:
     """Something that is attached to the host for as long as this process lives."""
 
     declines = True  # whether it leaves a call to others if it cannot import what the call needs
+    actors = None  # the worker of actors that shares its process
 
     def __init__(self, host, name):
         self.host, self.name = host, name
@@ -463,6 +465,8 @@ class Worker:
 
     def _end(self):
         self._leave.get()
+        if self.actors is not None:
+            self.actors.leave()
         try:
             with Link(self.host) as link:
                 link.ask(WORKERS, "leave", self.id, None)
@@ -847,8 +851,9 @@ def of_module(module):
     """The classes, as a registry, and the functions that the module itself defines."""
     own = {name: thing for name, thing in vars(module).items()
            if not name.startswith("_") and getattr(thing, "__module__", None) == module.__name__}
+    actor = getattr(sys.modules.get("holdfast.actors"), "Actor", ())
     classes = {name: thing for name, thing in own.items()
-               if inspect.isclass(thing) and not issubclass(thing, (BaseException, managers.BaseManager))}
+               if inspect.isclass(thing) and not issubclass(thing, (BaseException, managers.BaseManager, actor))}
     registry = {name: (type_, managers.public_methods(type_), None, managers.AutoProxy)
                 for name, type_ in classes.items()}
     return (registry, {name: described(type_) for name, type_ in classes.items()},
@@ -1179,9 +1184,36 @@ def allow_many_connections():
         pass  # not every system has this limit, or lets it be raised so far
 
 
+def start_actors(spec: str, name: str, host: Host, user):
+    """The worker for the actors of the module, when it is attached; None if there are none."""
+    module, actors = spec.partition(":")[0], None
+    try:
+        if "holdfast.actors" in sys.modules:
+            actors = importlib.import_module("holdfast.actor_worker").of_module(module, name, host, user)
+        if actors is not None:
+            actors.start()
+        elif user:
+            raise ValueError("with --user it runs only actors, and no class of %s extends holdfast.Actor" % module)
+    except Exception as error:
+        say("holdfast worker %s ends: %s: %s" % (name, type(error).__name__, error))
+        os._exit(UNUSABLE)
+    return actors
+
+
+def run_as_user(actors, name: str) -> None:
+    """Only the bridge has users, and only actors are served there."""
+    stops = queue.SimpleQueue()
+    signal.signal(signal.SIGTERM, lambda number, frame: stops.put(None))
+    say("READY " + name, to=1)
+    stops.get()
+    actors.leave()
+    sys.stdout.flush()
+    os._exit(0)
+
+
 def started():
     """The main function of a process that supervise() has started."""
-    about = kind, spec, title, at, authkey, sys.path[:] = pickle.load(sys.stdin.buffer)
+    about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
     signal.signal(signal.SIGINT, lambda number, frame: None)  # Ctrl-C ends the parent, and that ends this process
     end_with_input()
     allow_many_connections()
@@ -1193,8 +1225,11 @@ def started():
     except Exception:
         traceback.print_exc()
         os._exit(UNUSABLE)
-    if kind == "objects":
+    if user:
+        run_as_user(start_actors(spec, name, host, user), name)
+    elif kind == "objects":
         worker = Objects(host, name, registry, classes, alone)
+        worker.actors = start_actors(spec, name, host, None)
     else:
         worker = Functions(host, name, functions)
         threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
@@ -1207,7 +1242,7 @@ def attach(manager, at, processes=None):
 
     Pools run their tasks in so many other processes; None means one for each processor."""
     name, authkey = type(manager).__name__, trimmed(bytes(manager._authkey))
-    functions = ("functions", None, name, at, authkey, sys.path)
+    functions = ("functions", None, name, at, authkey, sys.path, None)
     threading.Thread(target=supervise, args=([functions] * (processes or os.cpu_count()),), daemon=True).start()
     registry, classes = of_manager(type(manager))
     host = Host(at, authkey)
@@ -1246,8 +1281,9 @@ def end_with_input():
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("code", metavar="MODULE[:MANAGER]", help="what to offer")
-    parser.add_argument("--at", metavar="HOST:PORT", default="127.0.0.1:7871",
-                        help="the host's python entrance (default: %(default)s)")
+    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871)")
+    parser.add_argument("--user", metavar="NAME", help="run only the actors, with the permissions of this user; then "
+                        "--at is the bridge, and the key is the user's")
     parser.add_argument("--authkey-file", metavar="FILE",
                         help="the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey)")
     parser.add_argument("--name", help="as others see these workers (default: the code)")
@@ -1268,10 +1304,11 @@ def main():
     if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
         parser.exit(UNUSABLE, "holdfast worker: there is no module '%s' in this directory or on the PYTHONPATH\n"
                     % module)
-    about = (options.code, options.name or options.code, options.at, authkey, path)
+    at = options.at or ("127.0.0.1:7870" if options.user else "127.0.0.1:7871")
+    about = (options.code, options.name or options.code, at, authkey, path, options.user)
     # what a manager class returns may be one object for all clients, so one process has it
     objects = 1 if ":" in options.code else options.processes
-    supervise([("objects",) + about] * objects + [("functions",) + about] * options.processes,
+    supervise([("objects",) + about] * objects + [("functions",) + about] * (0 if options.user else options.processes),
               Stop(options.grace, options.end_with_input))
 
 

@@ -35,6 +35,16 @@ fill(m.Queue(), m.dict(), m.Event(), m.list(), m.set(), m.Lock(), m.Semaphore(),
 with m.named("lock").Lock().lease(60) as held:
     print(held.token)
 count: int = holdfast.within(m.actor("cart", 42), 1).add("tea", count=2)
+
+
+class Cart(holdfast.Actor, type="cart"):
+    def add(self, count: int) -> int:
+        self.send(Cart, "other").add("two")  # type: ignore[arg-type]
+        self.remind("more", 1).ad(1)  # type: ignore[attr-defined]
+        return count
+
+
+text: str = m.actor(Cart, "42").add(2)  # type: ignore[assignment]
 '''
 # What the examples of a guide take for granted.
 GIVEN = {

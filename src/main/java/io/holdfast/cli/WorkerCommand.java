@@ -45,13 +45,17 @@ final class WorkerCommand implements CliCommand {
   @Parameters(index = "0", paramLabel = "MODULE[:MANAGER]", description = "What to offer.")
   private String code;
 
-  @Option(names = "--at", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:7871",
-      description = "The address of the host's python entrance (default ${DEFAULT-VALUE}).")
+  @Option(names = "--at", paramLabel = "HOST:PORT",
+      description = "The address of the host's python entrance (default 127.0.0.1:7871).")
   private String at;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",
       description = "The file with the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey).")
   private String authkeyFile;
+
+  @Option(names = "--user", paramLabel = "NAME", description = "Run only the module's actors, with the permissions of "
+      + "this user. Then --at is the address of the bridge, and the key is the user's.")
+  private String user;
 
   @Option(names = "--name", paramLabel = "NAME", description = "The name that others see (default: the module's).")
   private String name;
@@ -66,6 +70,7 @@ final class WorkerCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
+    at = at != null ? at : user == null ? "127.0.0.1:7871" : "127.0.0.1:7870";
     Endpoint.connecting(at, "--at");
     if (processes != null && processes < 1) {
       throw UsageException.of("--processes", processes, "use 1 or more");
@@ -73,7 +78,7 @@ final class WorkerCommand implements CliCommand {
     if (!(grace >= 0 && grace <= LONGEST_GRACE_S)) {
       throw UsageException.of("--grace", grace, "use a number of seconds from 0 to " + LONGEST_GRACE_S);
     }
-    AuthKey key = AuthKey.ofClient(terminal, authkeyFile, null);
+    AuthKey key = AuthKey.ofClient(terminal, authkeyFile, user);
     String python = terminal.program("python3").orElseThrow(() -> new UsageException("worker: python3 is not on the "
         + "PATH; install Python 3." + OLDEST + " or later"));
     return Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> {
@@ -143,6 +148,9 @@ final class WorkerCommand implements CliCommand {
         "--grace=" + grace, "--end-with-input"));
     if (!key.origin().equals(AuthKey.VARIABLE)) {
       command.add("--authkey-file=" + key.origin());
+    }
+    if (user != null) {
+      command.add("--user=" + user);
     }
     if (name != null) {
       command.add("--name=" + name);

@@ -1,0 +1,266 @@
+"""A worker that runs the methods of actors. It keeps nothing from one call to the next."""
+import asyncio
+import contextlib
+import os
+import pickle
+import secrets
+import threading
+from concurrent.futures import Future, ThreadPoolExecutor
+from multiprocessing import AuthenticationError
+from multiprocessing.managers import RemoteError
+from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
+
+from . import actor_turns
+from .actor_links import BridgeLink, Link, ListenerLink, worker
+from .actor_names import defined
+from .actors import Actor, Effects, Message
+from .errors import BY_CODE, Denied
+from .outages import tell
+from .processes import forget, stop_at_exit
+from .protocol import Settings, addresses_of
+
+MOST_THREADS = 256
+IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
+LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
+# The host has understood the request and said no, or it could not be written. Another attempt would not help.
+_REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
+
+
+class _Stay:
+    """The time for which the worker is attached under one id."""
+
+    def __init__(self) -> None:
+        self.id = secrets.token_hex(16)
+        self.over = threading.Event()
+        self.threads = self.busy = 0
+
+
+class ActorWorker:
+    """Has a thread for each call that runs, and one more that waits for the next. Async methods share an event loop."""
+
+    def __init__(self, connect: Callable[[], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
+        self._connect, self._name, self._pid = connect, name, os.getpid()
+        self._classes = {kind._type: kind for kind in classes}
+        self._offers = {name: actor_turns.described(kind) for name, kind in self._classes.items()}
+        self._lock = threading.Lock()
+        self._links: Set[Link] = set()
+        self._stay = _Stay()
+        self._closed = threading.Event()
+        self._loop: Optional[asyncio.AbstractEventLoop] = None
+
+    def start(self, timeout: Optional[float] = None) -> None:
+        """Returns when the host knows the classes. Raises why the host refuses them."""
+        attached: "Future[None]" = Future()
+        threading.Thread(target=self._attend, args=(attached,), name="holdfast-actors", daemon=True).start()
+        try:
+            attached.result(timeout)
+        except BaseException:
+            self.close()
+            raise
+
+    def retire(self, wait_ms: Optional[int]) -> None:
+        """Takes no more calls, and waits so long for those that run."""
+        with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
+            link.call("leave", self._stay.id, wait_ms)
+
+    def leave(self) -> None:
+        """Finishes the calls that run, and closes."""
+        self.retire(None)
+        self.close()
+
+    def close(self) -> None:
+        """Other workers get the calls that still run."""
+        if self._pid != os.getpid() or self._closed.is_set():
+            return
+        self._closed.set()
+        self._stay.over.set()
+        for link in list(self._links):
+            link.close()
+        if self._loop is not None:
+            self._loop.call_soon_threadsafe(self._loop.stop)
+
+    @contextlib.contextmanager
+    def _link(self) -> Iterator[Link]:
+        link = self._connect()
+        self._links.add(link)
+        try:
+            if self._closed.is_set():
+                raise EOFError
+            yield link
+        finally:
+            self._links.discard(link)
+            link.close()
+
+    def _attend(self, attached: "Future[None]") -> None:
+        """Attaches, and does so again whenever the host was away."""
+        pause = 0.0
+        while not self._closed.wait(pause):
+            stay = self._stay = _Stay()
+            try:
+                with self._link() as link:
+                    link.call("attach", stay.id, self._name)
+                    for name, offer in self._offers.items():
+                        link.call("offer_actor", name, stay.id, offer)
+                    link.call("take", stay.id, [], 0, 0)  # a user may lack this permission
+                    self._count(stay, 0)
+                    if not attached.done():
+                        attached.set_result(None)
+                    pause = 0
+                    while True:
+                        link.call("take", stay.id, [], 0, None)
+            except Exception as error:
+                if not attached.done() and isinstance(error, _REFUSALS):
+                    return attached.set_exception(error)
+                if not pause and not self._closed.is_set() and threading.main_thread().is_alive():
+                    tell("the actors of the worker %s are not attached, and try again: %s", self._name,
+                         str(error).strip() or "the connection has ended")
+            finally:
+                stay.over.set()
+            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
+
+    def _count(self, stay: _Stay, more_busy: int) -> None:
+        """Starts another thread if none is left to take the next call."""
+        with self._lock:
+            stay.busy += more_busy
+            if stay.busy == stay.threads < MOST_THREADS:
+                threading.Thread(target=self._serve, args=(stay,), name="holdfast-actor", daemon=True).start()
+                stay.threads += 1
+
+    def _retires(self, stay: _Stay) -> bool:
+        with self._lock:
+            is_spare = stay.threads - stay.busy > 1
+            stay.threads -= is_spare
+            return is_spare
+
+    def _serve(self, stay: _Stay) -> None:
+        """After any trouble it begins a new session, so that the host hands out again what the old one had taken."""
+        pause = 0.0
+        while not stay.over.wait(pause):
+            try:
+                with self._link() as link:
+                    return self._work(stay, link)
+            except (OSError, EOFError, LookupError, RemoteError):
+                pass  # the host is away or has forgotten the worker, which _attend() reports
+            except Exception as error:
+                if not stay.over.is_set():
+                    tell("the worker %s cannot take a call of an actor: %r", self._name, error)
+            pause = 0.2
+
+    def _work(self, stay: _Stay, link: Link) -> None:
+        done: List[Dict[str, Any]] = []
+        while True:
+            try:
+                tasks = link.call("take", stay.id, done, 1, IDLE_MS)
+            except _REFUSALS as error:
+                why = worker.refused("the host cannot take the answer, so the call had no effect: %s" % error)
+                link.call("take", stay.id, [{"id": each["id"], "error": why} for each in done], 0, 0)
+                raise
+            if not tasks and self._retires(stay):
+                return
+            done = [dict(self._answer(stay, link, task), id=task["id"]) for task in tasks if "turn" in task]
+
+    def _answer(self, stay: _Stay, link: Link, task: Dict[str, Any]) -> Dict[str, Any]:
+        turn = task["turn"]
+        troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
+
+        def call(op: str, argument: Any) -> Any:
+            try:
+                return link.call(op, stay.id, task["id"], argument)
+            except (OSError, EOFError, RemoteError) as error:
+                if not isinstance(error, _REFUSALS):
+                    troubles.append(error)
+                raise
+
+        def ask(question: Message) -> Any:
+            reply = call("actor_asks", question._asdict())
+            if reply["code"]:
+                raise actor_turns.error_in(reply)
+            return reply["result"]
+
+        self._count(stay, 1)
+        try:
+            outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, self._finish)
+            answer = dict(link.result(outcome.result), effects=outcome.effects)
+            if outcome.messages:
+                call("actor_sends", [message._asdict() for message in outcome.messages])
+        except actor_turns.Unfit as unfit:
+            answer = {"lacks": str(unfit)}
+        except BaseException as error:  # sys.exit() too: the caller has to know
+            answer = {"error": _described(link, error, turn["method"])}
+        finally:
+            self._count(stay, -1)
+        if troubles:
+            raise troubles[0]
+        return answer
+
+    def _finish(self, method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
+        with self._lock:
+            if self._loop is None:
+                self._loop = asyncio.new_event_loop()
+                threading.Thread(target=_run, args=(self._loop,), name="holdfast-actor-loop", daemon=True).start()
+        loop, ask = self._loop, effects.ask
+        with ThreadPoolExecutor(1) as asker:  # has a thread only if the method asks
+            effects.ask = lambda question: loop.run_in_executor(asker, ask, question)
+            result, error = asyncio.run_coroutine_threadsafe(_caught(method), loop).result()
+        if error is not None:
+            raise error
+        return result
+
+
+def _run(loop: asyncio.AbstractEventLoop) -> None:
+    with contextlib.closing(loop):
+        loop.run_forever()
+
+
+async def _caught(method: Coroutine[Any, Any, Any]) -> Tuple[Any, Optional[BaseException]]:
+    try:
+        return await method, None
+    except BaseException as error:  # SystemExit would end the loop of all actors
+        return None, error
+
+
+def _described(link: Link, error: BaseException, method: str) -> Dict[str, Any]:
+    if type(error) in BY_CODE.values() and method != actor_turns.REFUSED:  # which is never tried again
+        return {"type": "holdfast." + type(error).__name__, "message": str(error)}
+    described = link.error(error)
+    if all(type(each) in worker.PLAIN for each in error.args):
+        described["arguments"] = list(error.args)
+    return described
+
+
+def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optional[ActorWorker]:
+    """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
+    classes = [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
+    settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
+    return ActorWorker(lambda: BridgeLink(settings) if user else ListenerLink(host), name, classes) if classes else None
+
+
+class InProgram:
+    """The actors that a manager runs on threads of its own process."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.pid = os.getpid()
+        self.classes: Dict[str, Type[Actor]] = {}
+        self._settings = settings
+        self._lock = threading.Lock()
+        self._worker: Optional[ActorWorker] = None
+
+    def add(self, classes: Iterable[Type[Actor]]) -> None:
+        """A class replaces an earlier one of its type, as when a notebook's cell runs again."""
+        with self._lock:
+            wanted = {**self.classes, **{kind._type: kind for kind in classes}}
+            if wanted == self.classes:
+                return
+            new = ActorWorker(lambda: BridgeLink(self._settings), "actors-%d" % self.pid, wanted.values())
+            new.start(self._settings.patience)
+            old, self._worker, self.classes = self._worker, new, wanted
+            if old is None:
+                stop_at_exit(self.close)
+            else:
+                old.retire(0)
+                threading.Thread(target=old.leave, daemon=True).start()
+
+    def close(self) -> None:
+        if self._worker is not None:
+            forget(self.close)
+            self._worker.close()

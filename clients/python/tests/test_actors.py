@@ -1,0 +1,148 @@
+"""Actors in the test kit, and with a private host."""
+import dataclasses
+import enum
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import unittest
+import uuid
+from datetime import date, datetime, timedelta, timezone
+from decimal import Decimal
+from typing import Any, ClassVar, Optional
+
+import holdfast
+from holdfast import Actor, ActorKit, Message
+
+from .host import PACKAGES
+
+GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "python-actors.md"
+WITH_ASYNCIO = '''
+import asyncio, holdfast
+
+async def main():
+    async with holdfast.aio.Manager() as m:
+        for step in 1, 10:
+            class Tally(holdfast.Actor, type="tally"):
+                count: int = 0
+
+                async def add(self, more=step):
+                    self.count += more
+                    return self.count
+            print(await m.actor(Tally, 1).add())
+asyncio.run(main())
+'''
+
+
+class Colour(enum.Enum):
+    RED = "red"
+
+
+@dataclasses.dataclass(frozen=True)
+class Line:
+    price: Decimal
+    colour: Optional[Colour] = None
+
+
+class Box(Actor, type="box"):
+    shared: ClassVar[object] = object()
+    anything: Any = 1
+    lines: dict[uuid.UUID, list[Line]] = {}
+    times: Optional[tuple[datetime, date, timedelta]] = None
+    log: list[str] = []
+
+    def set(self, name: str, value: Any) -> None:
+        setattr(self, name, value)
+
+    def note(self) -> None:
+        self.log.append(self.now().strftime("%M:%S"))
+
+    def plan(self) -> None:
+        self.remind_every("often", 40).note()
+        self.remind("once", self.now() + timedelta(minutes=1)).note()
+
+    def order(self) -> None:
+        self.send("jobs").put(1)
+        self.send(Box, "other").set("anything", value=2)
+
+    @holdfast.reads
+    async def question(self, key: str, op: str, *args: Any) -> Any:
+        return await getattr(self.ask(Box, key), op)(*args)
+
+    def refused(self, message: Message, error: Exception) -> None:
+        if not isinstance(error, holdfast.Full):
+            raise error
+        self.log.append(message.op)
+
+
+class KitTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.kit = ActorKit(Box, "a/b%")
+
+    def test_a_state_comes_back_as_it_was(self) -> None:
+        for name, value in (("anything", True), ("anything", {(1, 2): [frozenset("a"), b"b", 1.0]}),
+                            ("lines", {uuid.UUID(int=1): [Line(Decimal("1.10"), Colour.RED), Line(Decimal(2))]}),
+                            ("times", (datetime(2020, 1, 2, tzinfo=timezone.utc), date.max, timedelta(1, 2, 3)))):
+            self.kit.actor.set(name, value)
+            self.assertEqual(repr(value), repr(getattr(self.kit.state, name)))
+
+    def test_what_cannot_be_stored_is_named(self) -> None:
+        endless: list[Any] = []
+        endless.append(endless)
+        for name, value in ("anything", Decimal(1)), ("anything", endless), ("lines", {"a": []}), ("misspelled", 1):
+            self.assertRaisesRegex(TypeError, "attribute '%s'" % name, self.kit.actor.set, name, value)
+        self.assertTrue(self.kit.is_deleted())
+
+    def test_reminders_come_in_order(self) -> None:
+        self.kit.actor.plan()
+        self.assertEqual(["00:40", "01:00", "01:20"], self.kit.advance(100).state.log)
+        self.assertEqual([], Box.log)
+
+    def test_a_message_waits_or_comes_back(self) -> None:
+        errors = [ValueError("odd"), holdfast.Full("full"), holdfast.Unavailable("later")]
+
+        def refuse(message: Message) -> None:
+            raise errors.pop()
+        self.kit.stub("jobs", refuse)
+        self.kit.actor.order()
+        self.assertEqual(Message("box/other", "set", {"name": "anything", "value": 2}), self.kit.sent[1])
+        self.assertEqual([], self.kit.state.log)
+        self.assertEqual(["put"], self.kit.advance(1).state.log)
+        self.kit.actor.order()
+        self.assertEqual(["odd"], [str(each) for each in self.kit.failures])
+
+    def test_questions_only_read_and_have_no_cycles(self) -> None:
+        self.assertRaises(holdfast.BadArguments, self.kit.actor.question, "other", "note")
+        self.assertRaises(holdfast.Denied, self.kit.actor.question, "a/b%", "question", "other", "note")
+
+    def test_a_class_that_would_lose_an_attribute_does_not_run(self) -> None:
+        class Larger(Box, type="box"):
+            more: int = 0
+        self.kit.actor.note()
+        self.kit.restart(Larger).actor.set("more", 1)
+        self.assertRaisesRegex(holdfast.Unavailable, "lose the attribute 'more'", self.kit.restart(Box).actor.note)
+
+    def test_a_wrong_class_is_refused(self) -> None:
+        for says, members, options in (("lower-case", {}, {"type": "A"}), ("from 1", {}, {"version": 0}),
+                                       ("'drop'", {"drop": lambda self: 0}, {}), ("'key'", {"key": ""}, {})):
+            self.assertRaisesRegex(TypeError, says, type, "Wrong", (Actor,), members, **options)
+        self.assertRaisesRegex(TypeError, "has no type", ActorKit, type("Base", (Actor,), {}), 1)
+        self.assertRaisesRegex(RuntimeError, "ActorKit", Box().plan)
+
+
+@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "nothing can start a host here")
+class PrivateHostTest(unittest.TestCase):
+    def assert_prints(self, lines: list[str], program: str) -> None:
+        ended = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=240,
+                               env=dict(os.environ, PYTHONPATH=PACKAGES))
+        self.assertEqual((0, lines), (ended.returncode, ended.stdout.splitlines()), ended.stderr)
+
+    def test_the_programs_of_the_guide(self) -> None:
+        program = "\n".join(re.findall(r"^```python\n(.*?)^```", GUIDE.read_text(encoding="utf-8"), re.M | re.S))
+        expected = re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
+        self.assertGreater(len(expected), 10)
+        self.assert_prints(expected, program)
+
+    def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:
+        self.assert_prints(["1", "11"], WITH_ASYNCIO)

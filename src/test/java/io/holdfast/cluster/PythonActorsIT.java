@@ -1,0 +1,192 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.SourceCode;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Actors whose code is in Python workers, on one host and on a cluster with partitions. */
+@LongTest
+@ExtendWith(HostLogs.class)
+class PythonActorsIT {
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
+  private static final long DEADLINE_S = 400;
+  private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
+  private static final Path PROGRAMS = Path.of("src/test/python").toAbsolutePath();
+  private static final String COURIER = """
+      package post;
+      import io.holdfast.model.*;
+      import io.holdfast.value.Value;
+      import io.vertx.core.Future;
+      @SharedType("notebook") interface Notebook { Future<Long> write(long line); Future<Value> read(); }
+      @SharedType("courier") interface Post { Future<Void> carry(String to, long line); Future<Value> peek(String at); }
+      public class Courier extends io.holdfast.actor.Actor<Courier.State> implements Post {
+        public record State() {}
+        protected State initial() { return new State(); }
+        public Future<Void> carry(String to, long line) {
+          send(Notebook.class, to, book -> book.write(line));
+          return Future.succeededFuture();
+        }
+        public Future<Value> peek(String at) { return ask(Notebook.class, at, Notebook::read); }
+      }
+      """;
+
+  @TempDir
+  private Path directory;
+  private final List<HoldfastProcess> started = new ArrayList<>();
+  private final List<String> serve = new ArrayList<>();
+  private List<Place> places = List.of();
+  private Path python;
+  private Path key;
+
+  @BeforeEach
+  void prepare() throws Exception {
+    assumeTrue(PythonScript.newest().filter(found -> found.minor() >= 9).isPresent(), "no Python 3.9 is installed");
+    python = PythonScript.newest().orElseThrow().program();
+    key = Files.writeString(directory.resolve("key"), HostProcess.KEY);
+    SourceCode.compile(directory.resolve("classes"), "post.Courier", COURIER);
+    Path settings = Files.writeString(directory.resolve("settings.json"), "{\"stuck\": {\"deadlockMs\": 100}}");
+    serve.addAll(List.of("--config", settings.toString(), "--classpath", directory + "/classes", "--actors",
+        "post.Courier"));
+  }
+
+  @AfterEach
+  void end() {
+    started.forEach(HoldfastProcess::close);
+    places.forEach(place -> place.host().close());
+    places.forEach(place -> place.host().awaitEnd());
+  }
+
+  @Test
+  void onOneHost() throws Exception {
+    for (String line : List.of("add clerk --key-file clerk.key", "allow clerk notebook/allowed write",
+        "allow clerk workers attach take leave actor_sends actor_asks offer_actor:notebook offer_actor:purse")) {
+      output(start(HostProcess.LAUNCHER, (Object[]) ("users " + line).split(" ")));
+    }
+    Path settings = directory.resolve("settings.json");
+    Files.writeString(settings, new JsonObject(Files.readString(settings))
+        .put("access", JsonObject.of("users", directory + "/conf/users.json")).encode());
+    String bridge = ClusterOfHosts.freeAddress();
+    String listener = ClusterOfHosts.freeAddress();
+    serve.addAll(List.of("--bridge", bridge, "--python", listener));
+    HostProcess host = new HostProcess(directory.resolve("host"), serve);
+    places = List.of(new Place(host, "", bridge, listener));
+    host.start().awaitReady();
+    useNotebooks(places.get(0));
+    raiseSalariesWhileKilling(() -> host);
+
+    // The restarted host knows the type, although no worker has told it.
+    host.kill();
+    host.start().awaitReady();
+    HoldfastProcess waiting = start(python, EXAMPLE.resolve("promote.py"), bridge, key);
+    String top;
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
+    do {
+      top = output(start(HostProcess.LAUNCHER, "top", "--once", "--at", bridge, "--authkey-file", key));
+    } while (!top.contains("actor type") && !waiting.endsWithin(0) && System.nanoTime() < deadline);
+    assertThat(top).contains("waits for a worker that has the actor type 'employee'");
+    work(places.get(0));
+    assertThat(Files.readString(EXAMPLE.resolve("README.md"))).contains("```\n" + output(waiting) + "\n```");
+    assertThat(output(start(HostProcess.LAUNCHER, "call", "--at", bridge, "--authkey-file", key, "employee/bob",
+        "raise_salary", "1000"))).isEqualTo("52000");
+  }
+
+  @Test
+  @StartsCluster(electionTimeoutMs = 3_000)
+  void onAClusterWithPartitions() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      serve.addAll(List.of("--expect", "3", "--partitions", "3"));
+      places = cluster.add(3, serve.toArray(String[]::new));
+      cluster.startAll();
+      SharedObjects objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+      HostProcess first = cluster.leaderOfFirstPartition(objects);
+      useNotebooks(places.stream().filter(place -> place.host() != first).findFirst().orElseThrow(),
+          "-kclients", "-kmessages", "-kquestions", "-kversion");
+      raiseSalariesWhileKilling(() -> cluster.leaderOfFirstPartition(objects));
+      assertThat(cluster.logs()).doesNotContain("stay in partition 0");
+    } finally {
+      Calls.await(vertx.close(), "the end of Vert.x");
+    }
+  }
+
+  private void useNotebooks(Place at, String... chosen) throws Exception {
+    Stream<?> arguments = Stream.of(PROGRAMS.resolve("use_notebooks.py"), HostProcess.LAUNCHER, at.bridge(),
+        at.python(), key, directory.resolve("clerk.key"));
+    start(python, Stream.concat(arguments, Stream.of(chosen)).toArray()).awaitLine("PASSED", DEADLINE_S);
+  }
+
+  private void raiseSalariesWhileKilling(Callable<HostProcess> victim) throws Exception {
+    HoldfastProcess worker = work(places.get(0));
+    HoldfastProcess clients = start(python, PROGRAMS.resolve("raise_salaries.py"),
+        places.stream().map(Place::bridge).collect(Collectors.joining(",")), key);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    int rounds = 0;
+    do {
+      awaitRaises(clients);
+      worker.kill().ended(); // its processes end at once with their input
+      worker = work(places.get(++rounds % places.size()));
+      awaitRaises(clients);
+      HostProcess host = victim.call();
+      host.kill();
+      host.start().awaitReady();
+    } while (System.nanoTime() < end);
+    awaitRaises(clients);
+    clients.endInput();
+    System.out.println(clients.awaitLine("ONCE", DEADLINE_S) + " raises in " + rounds + " rounds of kills");
+    worker.terminate().ended();
+  }
+
+  private static void awaitRaises(HoldfastProcess clients) throws Exception {
+    clients.type("\n");
+    clients.awaitLine("RAISED", DEADLINE_S);
+  }
+
+  private HoldfastProcess work(Place at) throws Exception {
+    HoldfastProcess worker = start(HostProcess.LAUNCHER, "worker", "payroll", "--at", at.python(), "--authkey-file",
+        key, "--processes", 2);
+    for (int ready = 0; ready < 4; ready++) {
+      worker.awaitLine("READY", DEADLINE_S);
+    }
+    return worker;
+  }
+
+  private HoldfastProcess start(Object program, Object... arguments) throws Exception {
+    HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of("PYTHONDONTWRITEBYTECODE", "1",
+        "PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"),
+        "PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + EXAMPLE),
+        Stream.concat(Stream.of(program), Stream.of(arguments)).map(String::valueOf).toList());
+    started.add(process);
+    return process;
+  }
+
+  private static String output(HoldfastProcess process) throws Exception {
+    Ended ended = process.ended();
+    assertThat(ended.code()).as("%s", ended).isZero();
+    return String.join("\n", ended.out());
+  }
+}
