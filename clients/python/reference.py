@@ -86,7 +86,8 @@ def ancestors(kind: Class) -> List[Class]:
 def code(node: ast.AST) -> str:
     """Without what only the package's own imports need: quotes around types, and aliases such as ListOf."""
     text = re.sub(r"'([A-Z][\w\[\], ]*)'", r"\1", ast.unparse(node))
-    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b|^(?:self|cls)\b(?:: (?:M|A|Type\[A]))?(?:, )?", "", text)
+    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b|^(?:self|cls)\b(?:: (?:M|A|Type\[A]))?(?:, )?", "",
+                  text)
     return text.replace("Watched", "Held")
 
 
