@@ -709,4 +709,18 @@ class PoolObjectTest {
     handIn("w1", answer(task, 2)).result();
     assertThat(((DictValue) served.result()).get("result")).isEqualTo(Value.of(2));
   }
+
+  @Test
+  void onlyTheSessionThatRunsAMethodSendsAndAsksForIt() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    KitCall call = act("cart");
+    DictValue task = task(take("w1"));
+    Map<String, Object> message = Map.of("object", "jobs", "op", "size", "args", List.of());
+    assertThat(kit.call("other", "", "actor_asks", id("w1"), number(task), message).failure())
+        .hasMessageContaining("another session");
+    kit.call("w1", "", "actor_sends", id("w1"), number(task), List.of(message)).result();
+    handIn("w1", answer(task, 1)).result();
+    assertThat(call.failure()).hasMessageContaining("'to_actors' has 0");
+  }
 }

@@ -15,7 +15,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Wait;
-import io.holdfast.object.PoolBase;
+import io.holdfast.object.HostedPool;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.Use;
 import io.holdfast.types.pool.OfferedCode.AttachedWorker;
@@ -54,7 +54,7 @@ import org.jetbrains.annotations.ApiStatus;
  * that an idle taker could run.
  */
 @ApiStatus.Internal
-public final class PoolObject extends PoolBase<PoolFact> implements SharedPool<Value> {
+public final class PoolObject extends HostedPool<PoolFact> implements SharedPool<Value> {
   private static final int MOST_CALLS = 50_000;
   private static final long MOST_BYTES = 1L << 34;
   private static final int MOST_WORKERS = 10_000;

@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param <F> the type of its facts
  */
 @ApiStatus.Internal
-public abstract class PoolBase<F> extends SharedObject<F> {
+public abstract class HostedPool<F> extends SharedObject<F> {
   /** The operation that has led to the running call; null for none. */
   protected final Origin originOfCall() {
     return turn().current().origin();
