@@ -310,6 +310,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       if (deadline != null) {
         deadline.stop();
       }
+      if (turns.pending() != call) {
+        return; // it has failed with the end of the object, and may be on its way to the next leader
+      }
       turns.release();
       turns.begin();
       completeLate(call, () -> turn.inNameOf(call, () -> turn.ran(call, operation, future)));
