@@ -162,7 +162,9 @@ class PythonActorsIT {
   }
 
   private static void awaitRaises(HoldfastProcess clients) throws Exception {
-    clients.type("\n");
+    if (!clients.endsWithin(0)) { // else the next line says why they have ended
+      clients.type("\n");
+    }
     clients.awaitLine("RAISED", DEADLINE_S);
   }
 

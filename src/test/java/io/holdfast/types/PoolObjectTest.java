@@ -723,4 +723,17 @@ class PoolObjectTest {
     handIn("w1", answer(task, 1)).result();
     assertThat(call.failure()).hasMessageContaining("'to_actors' has 0");
   }
+
+  @Test
+  void sessionsThatEndTogetherCostAnActorOneTry() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    KitCall call = act("cart");
+    for (int thread = 0; thread < 24; thread++) {
+      kit.passTime(thread < 20 ? 1 : 1_000);
+      task(kit.call("thread" + thread, "", "take", id("w1")));
+      kit.endSession("thread" + thread);
+    }
+    assertThat(call.failure()).hasMessageContaining("5 workers were lost");
+  }
 }

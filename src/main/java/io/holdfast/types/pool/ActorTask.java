@@ -13,18 +13,31 @@ import java.util.Optional;
 
 /** What a {@link PendingTask} has if it is a method of an actor. */
 final class ActorTask {
-  /** A method that ends so many workers is taken for the cause. */
+  /** A method that loses its worker so often is taken for the cause. */
   static final int TRIES = 5;
   /** Of one type that no worker offers. Further ones wait at their actors, and leave the pool to other calls. */
   static final int MOST_WITHOUT_WORKER = 1_000;
+  /** The sessions of killed processes end one by one, and each may be given the method first. That is one loss. */
+  private static final long ONE_LOSS_MS = 1_000;
   private static final long LONGEST_ASK_MS = 30_000;
 
   private final Origin origin;
   private List<ObjectCall> messages = List.of(); // of the present attempt
+  private int losses;
+  private long lostAtMs;
 
   /** @param origin the operation of the actor */
   ActorTask(Origin origin) {
     this.origin = origin;
+  }
+
+  /** Its worker was lost. @return whether it may run again */
+  boolean survivesLoss(long nowMs) {
+    if (losses == 0 || nowMs - lostAtMs >= ONE_LOSS_MS) {
+      losses++;
+      lostAtMs = nowMs;
+    }
+    return losses < TRIES;
   }
 
   void sends(List<ObjectCall> calls) {

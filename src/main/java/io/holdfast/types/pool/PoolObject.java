@@ -504,7 +504,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     PoolWorker worker = task.worker();
     tasks.takeBack(task);
     task.lose();
-    if (task.need() != null && task.mayRunAgain()) {
+    if (task.actor() != null ? task.actor().survivesLoss(nowMs()) : task.need() != null && task.mayRunAgain()) {
       tasks.queue(task);
       workers.wakeAll();
     } else if (task.actor() != null) {
