@@ -143,10 +143,8 @@ final class TurnQueue {
       if (awaitsDisk) {
         awaitsDisk = false;
         begin();
-        if (done.failed() && turn instanceof QueuedCall waiting) {
-          waiting.call.fail(Failures.of(done.cause()));
-        } else if (done.failed()) {
-          queued.removeFirst();
+        if (done.failed() && queued.removeFirst() instanceof QueuedCall waiting) {
+          waiting.leaveQueue().fail(Failures.of(done.cause()));
         }
         resume();
       }
@@ -222,12 +220,16 @@ final class TurnQueue {
 
     @Override
     public void run() {
+      runner.accept(leaveQueue());
+    }
+
+    Call leaveQueue() {
       begun = true;
       if (deadline != null) {
         deadline.stop();
       }
       call.onCancel(null);
-      runner.accept(call);
+      return call;
     }
 
     private void cancel() {
