@@ -68,8 +68,8 @@ class ObjectOperations(Proxy):
     def put_back(self, call: int) -> Answer[bool]:
         """Puts back what a call of the same session removed, given its number, because the caller cannot use the
         result. The item of a queue's get is next again; the entry of a dict's pop is there again. Returns false if the
-        object has no place for it any more, or no longer knows the call. An object knows a numbered call until its
-        session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client
+        object has no place for it any more, or no longer knows the call. An object knows a call with a request id until
+        its session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client
         confirms its answers."""
         return self._call("put_back", call)
 
