@@ -6,22 +6,27 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.EvenPartitions;
 import io.holdfast.cluster.HostProcess;
+import io.holdfast.types.SharedDict;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Hosts that the launcher has started, with 12 partitions, and a client at each. */
 final class DividedCluster implements AutoCloseable {
   static final int PARTITIONS = 12;
+  private static final int DICTS = 600;
   /** With the optimizing compiler, so many hosts on one machine would need many minutes to warm up. */
   private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   private final Vertx vertx = Vertx.vertx();
   private final ClusterOfHosts cluster;
   private final List<SharedObjects> clients = new ArrayList<>();
+  private final Map<Integer, SharedDict<String, String>> dicts = new ConcurrentHashMap<>();
 
   DividedCluster(Path directory) throws Exception {
     cluster = new ClusterOfHosts(Files.createTempDirectory(directory, "cluster"));
@@ -54,6 +59,12 @@ final class DividedCluster implements AutoCloseable {
   /** The hosts take the calls in turn, whichever of them has the actor. */
   Future<Void> write(long call, String key, String text) {
     return clients.get((int) (call % clients.size())).actor(Note.class, key).write(text);
+  }
+
+  /** To one of many dicts with a tag. Actors would never fill a heap, because idle ones go to disk. */
+  Future<Void> addEntry(long call, String key, String text) {
+    return dicts.computeIfAbsent((int) (call % DICTS), tag -> clients.get(tag % clients.size())
+        .dict("{" + tag + "}notes", String.class, String.class)).set(key, text);
   }
 
   String logs() {

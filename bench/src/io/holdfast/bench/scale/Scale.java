@@ -27,7 +27,7 @@ public final class Scale {
   private static final double SHARE = Math.min(1, Runtime.getRuntime().availableProcessors() / 8.0);
   private static final String LARGE_STATE = "x".repeat(2_000);
   private static final int FILLING_IN_FLIGHT = 96;
-  /** For a full host to unload its actors, collect its garbage and tell the others. */
+  /** For a full host to collect its garbage and tell the others. */
   private static final long RECOVERY_MS = 3_000;
 
   private final String row;
@@ -53,7 +53,7 @@ public final class Scale {
     if (scale.wants("memory")) {
       int heap = Integer.parseInt(arguments[3]);
       for (int hosts : List.of(3, 6, 9)) {
-        scale.on(hosts, heap, cluster -> scale.print(cluster, "actors of 2 KB in heaps of " + heap + " MB", "%,.0f",
+        scale.on(hosts, heap, cluster -> scale.print(cluster, "entries of 2 KB in heaps of " + heap + " MB", "%,.0f",
             fill(cluster)));
       }
     }
@@ -153,13 +153,13 @@ public final class Scale {
 
   // ---------------------------------------------------------------- memory
 
-  /** Makes actors until one is refused, and again after a pause, until that adds less than a hundredth. */
+  /** Adds entries until one is refused, and again after a pause, until that adds less than a hundredth. */
   private static long fill(DividedCluster cluster) throws InterruptedException {
     long made = 0;
     for (int attempt = 0; true; attempt++) {
       String prefix = attempt + "-";
       Burst.Result result = Burst.run(FILLING_IN_FLIGHT, Long.MAX_VALUE,
-          call -> cluster.write(call, prefix + call, LARGE_STATE));
+          call -> cluster.addEntry(call, prefix + call, LARGE_STATE));
       made += result.answered();
       if (!(result.failure() instanceof Unavailable refusal && refusal.getMessage().contains("memory"))) {
         System.out.println("the next figure is a lower bound, because a call has failed: " + result.failure());
