@@ -33,6 +33,44 @@ async def main():
             print(await m.actor(Tally, 1).add())
 asyncio.run(main())
 '''
+BEYOND_THE_THREADS = '''
+import asyncio, threading, holdfast
+from holdfast import actor_worker
+
+actor_worker.MOST_THREADS = 3
+together = threading.Barrier(3)
+
+class Guest(holdfast.Actor, type="guest"):
+    def come(self):
+        together.wait()
+        return threading.get_ident()
+
+async def main():
+    async with holdfast.aio.Manager() as m:
+        await m.run_actors(Guest)
+        threads = await asyncio.gather(*(m.actor(Guest, key).come() for key in range(12)))
+        print(len(threads), len(set(threads)))
+asyncio.run(main())
+'''
+BEYOND_THE_TYPES = '''
+import holdfast
+
+class First(holdfast.Actor, type="first"):
+    def ask_it(self):
+        return 1
+
+with holdfast.Manager() as m:
+    m.run_actors(First)
+    known, pool = m.find("holdfast.actor-types"), m.find("workers")
+    described, worker = known["first"], "the secret of a worker"
+    known.update({"type%d" % number: described for number in range(999)})
+    pool.attach(worker, "w")
+    pool.offer_actor("type0", worker, described)
+    try:
+        pool.offer_actor("more", worker, described)
+    except holdfast.TooLarge as refusal:
+        print("1000 types" in str(refusal), len(known), m.actor(First, 1).ask_it())
+'''
 
 
 class Colour(enum.Enum):
@@ -146,3 +184,9 @@ class PrivateHostTest(unittest.TestCase):
 
     def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:
         self.assert_prints(["1", "11"], WITH_ASYNCIO)
+
+    def test_calls_beyond_the_threads_of_a_worker_wait(self) -> None:
+        self.assert_prints(["12 3"], BEYOND_THE_THREADS)
+
+    def test_a_type_beyond_the_limit_is_refused(self) -> None:
+        self.assert_prints(["True 1000 1"], BEYOND_THE_TYPES)

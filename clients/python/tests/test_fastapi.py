@@ -16,11 +16,19 @@ from .host import PACKAGES
 OTHERS = os.environ.get("HOLDFAST_TEST_PACKAGES", "")
 GUIDE = pathlib.Path(PACKAGES).parents[1] / "docs" / "python.md"
 MORE_TESTS = """
+import holdfast
 import pytest
 
 seen = []
 
-@pytest.mark.parametrize("leaves", ["objects", "workers", "no manager", "nothing"])
+class Tally(holdfast.Actor, type="tally"):
+    count: int = 0
+
+    def add(self):
+        self.count += 1
+        return self.count
+
+@pytest.mark.parametrize("leaves", ["objects", "workers", "actors", "actors", "no manager", "nothing"])
 def test_nothing_is_left(holdfast_manager, leaves):
     m = holdfast_manager
     seen.append(m)
@@ -34,6 +42,8 @@ def test_nothing_is_left(holdfast_manager, leaves):
         assert seen[0] is m
         with m.Pool(1) as pool:
             assert pool.apply(abs, [-1]) == 1
+    elif leaves == "actors":
+        assert m.actor(Tally, 1).add() == 1
     elif leaves == "no manager":
         m.shutdown()
 """
@@ -56,7 +66,7 @@ class FastApiTest(unittest.TestCase):
         plugin = project["project.entry-points.pytest11"]["holdfast"].strip('"')
         said = subprocess.run([sys.executable, "-m", "pytest", "-p", plugin], cwd=self.directory, env=self.environment,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=400)
-        self.assertEqual((0, True), (said.returncode, " 6 passed" in said.stdout), said.stdout)
+        self.assertEqual((0, True), (said.returncode, " 8 passed" in said.stdout), said.stdout)
 
     def test_the_processes_of_a_server_share_their_objects(self) -> None:
         command = [sys.executable, "-m", "uvicorn", "shop:app", "--workers", "2", "--port", "0", "--no-access-log",
