@@ -46,9 +46,8 @@ public interface ObjectOperations {
   @Operation("Puts back what a call of the same session removed, given its number, because the caller cannot use the "
       + "result. The item of a queue's get is next again; the entry of a dict's pop is there again. Returns false if "
       + "the object has no place for it any more, or no longer knows the call. An object knows a call with a request "
-      + "id until "
-      + "its session confirms the answer with a higher floor. A restart of the host ends this, too, unless the client "
-      + "confirms its answers.")
+      + "id until its session confirms the answer with a higher floor. A restart of the host ends this, too, unless "
+      + "the client confirms its answers.")
   Future<Boolean> putBack(long call);
 
   @Operation("Drops the object after ttl_ms milliseconds, from 1 ms to ten years. Calling this again restarts the "
