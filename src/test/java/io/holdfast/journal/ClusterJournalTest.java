@@ -15,6 +15,7 @@ import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.raft.HandOver;
+import io.holdfast.journal.raft.RatisHeap;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.kit.LongTest;
@@ -409,10 +410,14 @@ class ClusterJournalTest {
     followers.forEach(voter -> voter.replica.stalls = true);
     say(20);
     await("two snapshots that do not end", () -> followers.stream().allMatch(voter -> voter.replica.hasStalled));
+    say(50);
+    for (Voter follower : followers) {
+      assertThat(RatisHeap.unappliedEntries(follower.journal)).as("entries that wait in the heap").isLessThan(20);
+    }
     followers.forEach(voter -> voter.replica.stalls = false);
     voters.remove(gone);
     await(gone.journal.close(), "the end of the leader");
-    assertThat(owner().diary()).hasSize(20);
+    assertThat(owner().diary()).hasSize(70);
     say(1);
     await("both snapshots", () -> followers.stream().allMatch(ClusterJournalTest::hasSnapshot));
   }

@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -44,6 +45,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class VoterLog extends BaseStateMachine implements StateMachineStorage {
+  /** A follower that keeps up is an entry or two behind. */
+  private static final int MOST_WAITING_IN_HEAP = 4;
+
   private interface Reading {
     void run() throws IOException;
   }
@@ -57,6 +61,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final Executor worker;
   private final Runnable whenVoter;
   private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
+  private final UnappliedEntries unapplied = new UnappliedEntries();
   private EntryReplay replay;
   private FollowerSnapshots snapshots;
   private boolean unreadable;
@@ -148,6 +153,19 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   private RaftServer.Division division() throws IOException {
     return getServer().join().getDivision(getGroupId());
+  }
+
+  /** An entry of another owner has arrived. Called on any thread, with locks of Ratis. */
+  @Override
+  public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+    if (entry.getIndex() - getLastAppliedTermIndex().getIndex() > MOST_WAITING_IN_HEAP) {
+      try {
+        unapplied.forget(division(), entry);
+      } catch (IOException closing) {
+        // all its entries leave the heap then
+      }
+    }
+    return super.startTransaction(entry, role);
   }
 
   @Override
