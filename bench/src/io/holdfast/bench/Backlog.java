@@ -47,6 +47,7 @@ public final class Backlog {
   }
 
   public static void main(String[] arguments) throws Exception {
+    System.setProperty(HostProcess.START_SECONDS, "900");
     for (String row : List.of("actors", "cluster", "single")) {
       if (arguments[0].equals("all") || arguments[0].equals(row)) {
         System.out.println("-- " + row);
@@ -77,6 +78,7 @@ public final class Backlog {
   private void single() throws Exception {
     HostProcess host = startSingle();
     fill(host);
+    print("heap after a collection: %,d MB", usedHeap(host) / 1_000_000); // this pause could depose a leader
     restart(host);
     drain();
   }
@@ -114,7 +116,6 @@ public final class Backlog {
       print("up to %,d MB: %,.0f puts/s, %.1f bytes written for each byte put", wanted / 1_000, more / took,
           (writtenBytes(host) - before) / ((double) wanted * JOB_BYTES));
     }
-    print("heap after a collection: %,d MB", usedHeap(host) / 1_000_000);
     compareWithShortQueue();
   }
 

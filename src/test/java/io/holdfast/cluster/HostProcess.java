@@ -19,12 +19,14 @@ import java.util.function.Predicate;
 public final class HostProcess {
   /** A property for benchmarks: the heap of each host, as for {@code -Xmx}. */
   public static final String HEAP = "holdfast.host.heap";
+  /** Another one: for how long a host may start. */
+  public static final String START_SECONDS = "holdfast.host.start.seconds";
   /** The key of all clients. */
   public static final String KEY = "the key of a cluster of tests";
   /** For {@link HostLogs}. */
   static final Set<HostProcess> STARTED = new CopyOnWriteArraySet<>();
   static final String LAUNCHER = Path.of("holdfast").toAbsolutePath().toString();
-  private static final long START_S = 120;
+  private static final long START_S = Long.getLong(START_SECONDS, 120);
   private static final long STOP_S = 60;
   private static final String READY = "READY ";
   private static final String END = "the process has ended";
