@@ -2,18 +2,24 @@ package io.holdfast.journal.raft;
 
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.journal.raft.VoterConnection.VoterFrame;
+import io.holdfast.journal.write.JournalThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Sends requests to one other voter, on the thread of the caller. Keeps a connection between them. Thread-safe. */
+/** Sends requests to one other voter, and waits for their replies. Keeps a connection between them. Thread-safe. */
 final class VoterClient {
   /** TCP doubles its pauses while the network is cut. A new connection notices sooner that it is back. */
   static final long LONGEST_SILENCE_MS = 2_000;
@@ -26,6 +32,7 @@ final class VoterClient {
   private final LongSupplier nanos;
   private final AtomicReference<VoterConnection> idle = new AtomicReference<>();
   private final Set<VoterConnection> inUse = ConcurrentHashMap.newKeySet();
+  private final Lock voting = new ReentrantLock();
   private volatile Runnable whenBusy = () -> { };
   private volatile boolean closed;
 
@@ -55,19 +62,63 @@ final class VoterClient {
     return reply.body();
   }
 
-  /** A connection between followers may have ended long ago. Ratis repeats entries soon, but a vote only next round. */
   private VoterFrame exchange(FrameKind kind, byte[] request) throws IOException {
-    VoterConnection kept = idle.getAndSet(null);
-    try {
-      if (kept != null) {
-        return exchange(kept, kind, request);
-      }
-    } catch (IOException stale) {
-      if (kind != FrameKind.VOTE) {
-        throw stale;
-      }
+    if (kind == FrameKind.VOTE) {
+      return awaitVote(request);
     }
-    return exchange(connect(), kind, request);
+    VoterConnection kept = idle.getAndSet(null);
+    return exchange(kept == null ? connect() : kept, kind, request);
+  }
+
+  /**
+   * At the end of each round, Ratis interrupts the threads that ask for votes, which would close their connections. On
+   * a busy machine no new handshake would then fit into a round. So another thread asks, for one round at a time.
+   */
+  private VoterFrame awaitVote(byte[] request) throws IOException {
+    CompletableFuture<VoterFrame> reply = new CompletableFuture<>();
+    JournalThreads.named("voter-ballot").newThread(() -> {
+      try {
+        askForVote(request, reply);
+      } catch (IOException | InterruptedException | RuntimeException | Error e) {
+        reply.completeExceptionally(e);
+      }
+    }).start();
+    try {
+      return reply.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      reply.cancel(false);
+      Thread.currentThread().interrupt();
+      throw new IOException("the round of the election is over", e);
+    }
+  }
+
+  private void askForVote(byte[] request, CompletableFuture<VoterFrame> reply)
+      throws IOException, InterruptedException {
+    if (!voting.tryLock(LONGEST_HANDSHAKE_MS, TimeUnit.MILLISECONDS)) {
+      throw new IOException("it has not answered an earlier request for its vote");
+    }
+    try {
+      VoterConnection kept = reply.isDone() ? null : idle.getAndSet(null);
+      try {
+        if (kept != null) {
+          reply.complete(exchange(kept, FrameKind.VOTE, request));
+        }
+      } catch (IOException stale) {
+        // A connection between followers may have ended long ago, and Ratis would ask again only in the next round.
+      }
+      if (!reply.isDone()) {
+        VoterConnection fresh = connect();
+        if (reply.isDone()) {
+          keep(fresh);
+        } else {
+          reply.complete(exchange(fresh, FrameKind.VOTE, request));
+        }
+      }
+    } finally {
+      voting.unlock();
+    }
   }
 
   private VoterFrame exchange(VoterConnection connection, FrameKind kind, byte[] request) throws IOException {

@@ -164,6 +164,29 @@ class VoterConnectionTest {
   }
 
   @Test
+  void theEndOfARoundOfAnElectionLeavesTheConnectionOpen() throws IOException {
+    AtomicInteger connections = new AtomicInteger();
+    client = new VoterClient(() -> {
+      connections.incrementAndGet();
+      return listener.address();
+    }, OURS, nanos::get);
+    CompletableFuture<Void> stored = new CompletableFuture<>();
+    Thread candidate = Thread.currentThread();
+    disk = () -> {
+      disk = () -> stored;
+      candidate.interrupt();
+      return stored;
+    };
+    assertThatThrownBy(() -> client.ask(FrameKind.VOTE, new byte[1])).isInstanceOf(IOException.class);
+    assertThat(Thread.interrupted()).isTrue();
+    connections.set(0);
+    stored.complete(null);
+
+    assertThat(BytesValue.parseFrom(client.ask(FrameKind.VOTE, new byte[2])).getValue().size()).isEqualTo(2);
+    assertThat(connections).hasValue(0);
+  }
+
+  @Test
   void aVoteThatIsEndedByClosingIsNotSentAgain() throws IOException {
     assertEchoes(1);
     disk = () -> {
