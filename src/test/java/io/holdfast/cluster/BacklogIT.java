@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedQueue;
@@ -33,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(HostLogs.class)
 class BacklogIT {
   private static final int JOB_BYTES = 10_000;
-  private static final String SINGLE = HostJvm.SHORT_LIVED + " -Xmx96m";
-  /** With the optimizing compiler, without which TLS is many times slower. */
+  /** With the optimizing compiler, which pays for so many bytes. */
+  private static final String SINGLE = "-XX:+UseSerialGC -Xmx96m";
   private static final String VOTER = "-XX:+UseSerialGC -Xmx128m -Dhazelcast.partition.count=13 "
       + "-Dholdfast.test.electionTimeoutMs=3000";
   private static final int JOBS = 30_000;
@@ -69,6 +68,7 @@ class BacklogIT {
   private void journal(String command, HostProcess host) throws Exception {
     try (HoldfastProcess tool = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", SINGLE),
         List.of(HostProcess.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
+      assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
       HoldfastProcess.Ended ended = tool.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }

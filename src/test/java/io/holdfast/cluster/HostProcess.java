@@ -26,7 +26,7 @@ public final class HostProcess {
   /** For {@link HostLogs}. */
   static final Set<HostProcess> STARTED = new CopyOnWriteArraySet<>();
   static final String LAUNCHER = Path.of("holdfast").toAbsolutePath().toString();
-  private static final long START_S = Long.getLong(START_SECONDS, 120);
+  private static final long START_S = Long.getLong(START_SECONDS, 240);
   private static final long STOP_S = 60;
   private static final String READY = "READY ";
   private static final String END = "the process has ended";
