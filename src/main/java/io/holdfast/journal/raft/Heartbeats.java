@@ -70,10 +70,10 @@ final class Heartbeats {
 
   /** It names no previous entry and commits nothing, so it may overtake any request, or come late. */
   private void send(LogAppender to) {
-    byte[] heartbeat = to.getLeaderState()
-        .newAppendEntriesRequestProto(to.getFollower(), List.of(), null, CallId.getAndIncrement())
-        .toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build().toByteArray();
     try {
+      byte[] heartbeat = to.getLeaderState()
+          .newAppendEntriesRequestProto(to.getFollower(), List.of(), null, CallId.getAndIncrement())
+          .toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build().toByteArray();
       AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(second.ask(FrameKind.ENTRIES, heartbeat));
       if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
         to.onFollowerTerm(reply.getTerm());
@@ -82,6 +82,8 @@ final class Heartbeats {
       }
     } catch (IOException away) {
       // the next tick tries again, and Ratis reports a follower whose entries fail
+    } catch (IllegalStateException deposed) {
+      // the term has ended since the tick, so nobody needs this heartbeat
     }
   }
 }
