@@ -16,7 +16,9 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
@@ -28,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * only until it has found it once: a link never moves. So hosts reach each other while Hazelcast does not answer, has
  * dropped a member or has lost a registration. All other addresses are Hazelcast's. Thread-safe.
  *
- * <p>After a split, Hazelcast's maps can stall for minutes. A node that starts meanwhile does not wait for its entries,
- * and is reached at the port that it has announced as a member.
+ * <p>After a split, or when several members join at once, Hazelcast's maps can stall for minutes. A node that starts
+ * meanwhile does not wait for its entries, and is reached at the port that it has announced as a member.
  */
 @ApiStatus.Internal
 public final class NodeDiscovery extends HazelcastClusterManager {
@@ -40,12 +42,14 @@ public final class NodeDiscovery extends HazelcastClusterManager {
   private static final String BUS_PORT = "holdfast.bus.port";
   private static final long LONGEST_READ_MS = 2_000;
   private static final long LONGEST_WRITE_MS = 5_000;
+  private static final long LONGEST_ABSENCE_MS = 2 * LONGEST_WRITE_MS;
   private static final long LONGEST_LEAVE_MS = 5_000;
   private static final Logger log = LoggerFactory.getLogger(NodeDiscovery.class);
 
   private final int mostNodes;
   private final Runnable joined;
   private final Map<String, NodeInfo> met = new LinkedHashMap<>(); // by their ids; guarded by itself
+  private final Map<String, Future<Void>> awaited = new ConcurrentHashMap<>(); // timers of members without a link
   private Vertx vertx;
   private RegistrationListener bus;
   private volatile boolean isLeaving;
@@ -173,7 +177,7 @@ public final class NodeDiscovery extends HazelcastClusterManager {
     }
     orAnnounced(node, announced -> link, Future.<List<RegistrationInfo>>future(asked ->
         super.getRegistrations(address, asked))
-        .compose(found -> found.isEmpty() ? Future.succeededFuture(found)
+        .compose(found -> found.isEmpty() && !isOverdue(node) ? Future.succeededFuture(found)
             : Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)).map(place -> {
               remember(node, place).forEach(gone ->
                   bus.registrationsUpdated(new RegistrationUpdateEvent(LINK + gone, List.of())));
@@ -181,13 +185,28 @@ public final class NodeDiscovery extends HazelcastClusterManager {
             }))).onComplete(promise);
   }
 
+  /**
+   * Whether a member has been without a link for so long that the write of its entry may hang: reads then succeed, and
+   * find nothing. If it runs no host after all, the greetings that it gets stay unanswered.
+   */
+  private boolean isOverdue(String node) {
+    awaited.keySet().retainAll(getNodes());
+    return announced(node).isPresent()
+        && awaited.computeIfAbsent(node, first -> vertx.timer(LONGEST_ABSENCE_MS)).isComplete();
+  }
+
   /** What the maps say; if they stall or fail, what follows from the port that the member has announced. */
   private <T> Future<T> orAnnounced(String node, Function<NodeInfo, T> fromPlace, Future<T> fromMaps) {
-    return fromMaps.timeout(LONGEST_READ_MS, TimeUnit.MILLISECONDS).recover(e -> getHazelcastInstance().getCluster()
-        .getMembers().stream().filter(member -> node.equals(member.getAttribute(ClusterMembers.NODE_ID))
+    return fromMaps.timeout(LONGEST_READ_MS, TimeUnit.MILLISECONDS)
+        .recover(e -> announced(node).map(fromPlace).map(Future::succeededFuture).orElse(fromMaps));
+  }
+
+  private Optional<NodeInfo> announced(String node) {
+    return getHazelcastInstance().getCluster().getMembers().stream()
+        .filter(member -> node.equals(member.getAttribute(ClusterMembers.NODE_ID))
             && member.getAttribute(BUS_PORT) != null).findAny()
         .map(member -> new NodeInfo(member.getAddress().getHost(), Integer.parseInt(member.getAttribute(BUS_PORT)),
-            null)).map(fromPlace).map(Future::succeededFuture).orElse(fromMaps));
+            null));
   }
 
   @Override

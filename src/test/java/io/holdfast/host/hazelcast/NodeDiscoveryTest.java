@@ -154,6 +154,22 @@ class NodeDiscoveryTest {
     }
   }
 
+  @Test
+  void aNodeIsReachedThoughItsAddressIsNeverStored() throws IOException {
+    int port = freePort();
+    join(at(port), new VertxOptions());
+    Vertx other = join(at(freePort()).addSeed("127.0.0.1:" + port), new VertxOptions());
+    listening(other);
+    // A migration that hangs holds up writes, while reads find nothing.
+    discovery(other).getHazelcastInstance().getMultiMap("__vertx.subs").remove(link(other));
+    assertThatThrownBy(() -> await(write(link(other), "too early"), "a failure")).isInstanceOf(ReplyException.class);
+
+    until("a message", () -> {
+      write(link(other), "without an entry");
+      return received.contains("without an entry");
+    });
+  }
+
   private static BitSet allPartitionsOf(HazelcastInstance member) {
     BitSet all = new BitSet();
     member.getPartitionService().getPartitions().forEach(partition -> all.set(partition.getPartitionId()));
