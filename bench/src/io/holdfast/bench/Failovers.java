@@ -1,9 +1,9 @@
 package io.holdfast.bench;
 
+import io.holdfast.bench.peers.Build;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.HostProcess;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedDict;
 import io.vertx.core.Future;
@@ -35,11 +35,8 @@ public final class Failovers {
   public static void main(String[] arguments) throws Exception {
     int kills = Integer.parseInt(arguments[0]);
     int megabytes = Integer.parseInt(arguments[1]);
-    System.setProperty(HostJvm.AS_SERVED, "true");
-    System.setProperty(HostProcess.HEAP, 256 + 5 * megabytes + "m");
     Vertx vertx = Vertx.vertx();
-    try (ClusterOfHosts cluster = new ClusterOfHosts(Path.of(arguments[2]))) {
-      cluster.add(3, "--expect", "3", "--declare", "hits=counter");
+    try (ClusterOfHosts cluster = ThreeHosts.of(Build.OWN, 256 + 5 * megabytes, Path.of(arguments[2]))) {
       cluster.startAll();
       SharedObjects filler = cluster.connect(vertx, cluster.owner());
       fill(filler, megabytes);
@@ -49,7 +46,7 @@ public final class Failovers {
       for (int i = 0; i < kills; i++) {
         HostProcess leader = cluster.owner();
         SharedObjects client = cluster.connect(vertx, cluster.others().get(i % 2));
-        SharedCounter counter = client.counter("hits");
+        SharedCounter counter = client.counter(ThreeHosts.COUNTER);
         ThreeHosts.Load before = new ThreeHosts.Load(counter::add, 1);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WORK_MS));
         long killedNs = System.nanoTime();

@@ -53,18 +53,21 @@ public final class LocalCalls {
     }
     Context context = vertx.getOrCreateContext();
     double[] ratios = new double[rounds];
-    for (int round = -2; round < rounds; round++) {
+    double[] rates = new double[rounds];
+    for (int round = -rounds; round < rounds; round++) {
       int[] turn = {0};
       double ours = rate(context, calls, () -> counters.get(turn[0]++ % TARGETS).add(1));
       double bus = rate(context, calls, () -> vertx.eventBus().<JsonObject>request("echo-" + turn[0]++ % TARGETS,
           new JsonObject().put("op", "add").put("args", new JsonObject().put("amount", 1))));
       if (round >= 0) {
+        rates[round] = ours;
         ratios[round] = ours / bus;
         System.out.printf("round %d: client %.0f/s, event bus %.0f/s, ratio %.2f%n", round, ours, bus, ratios[round]);
       }
     }
     Arrays.sort(ratios);
-    System.out.printf("median ratio %.2f%n", ratios[rounds / 2]);
+    Arrays.sort(rates);
+    System.out.printf("median: client %.0f/s, ratio %.2f%n", rates[rounds / 2], ratios[rounds / 2]);
     join(vertx.close());
   }
 

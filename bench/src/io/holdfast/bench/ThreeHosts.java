@@ -1,14 +1,16 @@
 package io.holdfast.bench;
 
+import io.holdfast.bench.peers.Build;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.HostProcess;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,11 +26,13 @@ import java.util.function.Supplier;
 /**
  * A cluster of three processes on this machine: calls through its owner, through another host and to a host that is
  * alone, rounds in turn; what the hosts use while idle; and how long calls wait when the owner is killed or stopped.
+ * With {@linkplain Build#other another build}, it compares the calls of two clusters instead.
  *
  * <pre>java … io.holdfast.bench.ThreeHosts ROUNDS MILLIS_A_ROUND STRIKES DIRECTORY</pre>
  */
 public final class ThreeHosts {
-  private static final String COUNTER = "hits";
+  static final String COUNTER = "hits";
+  static final int HEAP_MB = 1024;
 
   private ThreeHosts() {
   }
@@ -43,16 +47,19 @@ public final class ThreeHosts {
     long millis = Long.parseLong(arguments[1]);
     int strikes = Integer.parseInt(arguments[2]);
     Path directory = Path.of(arguments[3]);
-    System.setProperty(HostJvm.AS_SERVED, "true");
     Vertx vertx = Vertx.vertx();
-    String aloneAt = ClusterOfHosts.freeAddress();
-    HostProcess alone = new HostProcess(directory.resolve("alone"),
-        List.of("--bridge", aloneAt, "--python", "off", "--declare", "hits=counter"));
-    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
-      cluster.add(3, "--expect", "3", "--declare", "hits=counter");
+    HostProcess alone = alone(directory);
+    try (ClusterOfHosts cluster = of(Build.OWN, HEAP_MB, directory)) {
       cluster.startAll();
+      if (Build.other().isPresent()) {
+        try (ClusterOfHosts others = of(Build.other().get(), HEAP_MB, directory)) {
+          others.startAll();
+          against(cluster, others, vertx, rounds, millis);
+        }
+        return;
+      }
       idle(cluster.hosts(), millis * rounds);
-      alone.start().awaitReady();
+      String aloneAt = alone.start().awaitReady().getString("bridge");
       SharedCounter owner = cluster.connect(vertx, cluster.owner()).counter(COUNTER);
       SharedCounter other = cluster.connect(vertx, cluster.others().get(0)).counter(COUNTER);
       SharedCounter single = SharedObjects.connect(vertx, BridgeAddress.of(aloneAt, HostProcess.KEY))
@@ -72,6 +79,37 @@ public final class ThreeHosts {
     }
   }
 
+  /** Three hosts with a counter, which do not run yet. */
+  static ClusterOfHosts of(Build build, int heapMegabytes, Path directory) throws IOException {
+    ClusterOfHosts cluster = new ClusterOfHosts(Files.createTempDirectory(directory, build.name()));
+    cluster.add(3, "--expect", "3", "--declare", COUNTER + "=counter")
+        .forEach(place -> place.host().byLauncher(build.launcher(), build.javaOptions(heapMegabytes)));
+    return cluster;
+  }
+
+  /** The same without a cluster. */
+  static HostProcess alone(Path directory) {
+    return new HostProcess(directory.resolve("alone"),
+        List.of("--bridge", "127.0.0.1:0", "--python", "off", "--declare", COUNTER + "=counter"))
+        .byLauncher(Build.OWN.javaOptions(HEAP_MB));
+  }
+
+  private static void against(ClusterOfHosts own, ClusterOfHosts others, Vertx vertx, int rounds, long millis)
+      throws Exception {
+    for (boolean atLeader : List.of(true, false)) {
+      SharedCounter ours = own.connect(vertx, atLeader ? own.owner() : own.others().get(0)).counter(COUNTER);
+      SharedCounter theirs = others.connect(vertx, atLeader ? others.owner() : others.others().get(0)).counter(COUNTER);
+      for (int round = 0; round < (atLeader ? 3 * rounds : rounds); round++) { // six compilers share the processors
+        rate(ours::add, 8, millis);
+        rate(theirs::add, 8, millis);
+      }
+      for (int inFlight : List.of(1, 256)) {
+        compare("add at " + (atLeader ? "the leader, " : "a follower, ") + inFlight + " in flight: this build / "
+            + Build.other().orElseThrow().name(), ours::add, theirs::add, inFlight, rounds, millis);
+      }
+    }
+  }
+
   private static void idle(List<HostProcess> hosts, long millis) {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis)); // their start is over
     Duration before = used(hosts);
@@ -81,7 +119,7 @@ public final class ThreeHosts {
         (double) used(hosts).minus(before).toNanos() / (System.nanoTime() - began));
   }
 
-  private static Duration used(List<HostProcess> hosts) {
+  static Duration used(List<HostProcess> hosts) {
     return hosts.stream().map(HostProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
   }
 
@@ -101,7 +139,7 @@ public final class ThreeHosts {
         Ratios.median(ours), Ratios.median(theirs), Ratios.of(ours, theirs));
   }
 
-  private static double rate(Supplier<Future<Long>> call, int inFlight, long millis) throws InterruptedException {
+  static double rate(Supplier<Future<Long>> call, int inFlight, long millis) throws InterruptedException {
     Load load = new Load(call, inFlight);
     long began = System.nanoTime();
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));

@@ -31,7 +31,8 @@ public final class IdleActors {
       String stored = String.format(Locale.ROOT, "%,.1f MB of log, %s", LogDirectory.logBytes(data) / 1e6,
           LogDirectory.has(data, "snapshot\\.\\d+_\\d+") ? "a snapshot" : "no snapshot");
       System.out.printf(Locale.ROOT, "restart with %,d actors (%s): to READY %.1f s%n", count, stored,
-          Restart.start(data, "-Xmx" + Runtime.getRuntime().maxMemory(), "--actors", TallyActor.class.getName()));
+          Restart.start(data, "-Xmx" + Runtime.getRuntime().maxMemory(), "--actors", TallyActor.class.getName(),
+              "--classpath", "target/bench"));
     } finally {
       LogDirectory.delete(data);
     }

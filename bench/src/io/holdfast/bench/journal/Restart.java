@@ -1,5 +1,6 @@
 package io.holdfast.bench.journal;
 
+import io.holdfast.bench.peers.Build;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.journal.JournalOptions;
@@ -92,12 +93,13 @@ public final class Restart {
 
   /** Seconds to READY. */
   static double start(Path data, String jvmOptions, String... arguments) throws IOException, InterruptedException {
-    List<String> command = KeeperProcess.java(System.getProperty("java.class.path"), jvmOptions);
-    command.addAll(List.of("io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--data",
-        data.toString()));
+    List<String> command = new ArrayList<>(List.of(Build.OWN.launcher().toString(), "serve", "--bridge", "127.0.0.1:0",
+        "--python", "off", "--http", "off", "--data", data.toString()));
     command.addAll(List.of(arguments));
+    ProcessBuilder host = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    host.environment().put("HOLDFAST_JAVA_OPTS", jvmOptions);
     long began = System.nanoTime();
-    Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    Process process = host.start();
     try (BufferedReader said = new BufferedReader(new InputStreamReader(process.getInputStream(),
         StandardCharsets.UTF_8))) {
       String line = said.readLine();

@@ -42,26 +42,19 @@ final class Contestant implements AutoCloseable {
     this.talks = talks;
   }
 
-  /**
-   * The host as {@code holdfast serve --in-memory} runs it, with an object for everything that is worked on.
-   *
-   * @param classpath of this version, or of another to compare with
-   * @param jvmOptions apart by spaces
-   */
-  static Contestant holdfast(String name, Path data, String classpath, String jvmOptions) throws Exception {
-    return holdfast(name, data, classpath, jvmOptions, List.of("--in-memory"));
+  /** {@code holdfast serve --in-memory}, with an object for everything that is worked on. */
+  static Contestant holdfast(Build build, Path directory) throws Exception {
+    return holdfast(build, directory, List.of("--in-memory"));
   }
 
   /** The same with a journal. */
-  static Contestant durable(String name, Path data, String classpath, String jvmOptions) throws Exception {
-    return holdfast(name, data, classpath, jvmOptions, List.of());
+  static Contestant durable(Build build, Path directory) throws Exception {
+    return holdfast(build, directory, List.of());
   }
 
-  private static Contestant holdfast(String name, Path data, String classpath, String jvmOptions,
-      List<String> more) throws Exception {
-    List<String> command = java(classpath, jvmOptions.isEmpty() ? List.of() : List.of(jvmOptions.split(" ")));
-    command.addAll(List.of("io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "off",
-        "--data", data.toString()));
+  private static Contestant holdfast(Build build, Path directory, List<String> more) throws Exception {
+    List<String> command = new ArrayList<>(List.of(build.launcher().toString(), "serve", "--bridge", "127.0.0.1:0",
+        "--python", "off", "--http", "off", "--data", directory.resolve(build.name()).toString()));
     command.addAll(more);
     for (int i = 0; i < Work.TARGETS; i++) {
       for (String declared : List.of("c" + i + "=counter", "q" + i + "=queue", "d" + i + "=dict")) {
@@ -73,19 +66,21 @@ final class Contestant implements AutoCloseable {
     }
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("HOLDFAST_AUTHKEY", new String(KEY, StandardCharsets.US_ASCII));
+    builder.environment().put("HOLDFAST_JAVA_OPTS", build.javaOptions(1024));
     Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     String ready = lineWith(process, "READY ");
     String bridge = new JsonObject(ready.substring("READY ".length())).getString("bridge");
     int port = Integer.parseInt(bridge.substring(bridge.lastIndexOf(':') + 1));
-    return new Contestant(name, EnumSet.allOf(Work.class), port, process,
+    return new Contestant(build.name(), EnumSet.allOf(Work.class), port, process,
         (work, connection, inFlight) -> new BridgeTalk(KEY, work, connection, inFlight));
   }
 
   /** The library's bridge with an echo behind it. */
   static Contestant stock() throws Exception {
     int port = freePort();
-    List<String> command = java(System.getProperty("java.class.path"), List.of());
-    command.addAll(List.of(StockBridge.class.getName(), Integer.toString(port)));
+    List<String> command = List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx1g",
+        "-Dio.netty.jfr.enabled=false", "-cp", System.getProperty("java.class.path"), StockBridge.class.getName(),
+        Integer.toString(port));
     Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     lineWith(process, "READY");
     return new Contestant("stock bridge, echo", EnumSet.of(Work.COUNTER), port, process,
@@ -128,14 +123,6 @@ final class Contestant implements AutoCloseable {
     }
     String ready = lineWith(process, "Ready to accept connections");
     return new Contestant(name, EnumSet.allOf(Work.class), port, process, RedisTalk::new);
-  }
-
-  private static List<String> java(String classpath, List<String> options) {
-    List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx1g",
-        "-Dio.netty.jfr.enabled=false"));
-    command.addAll(options);
-    command.addAll(List.of("-cp", classpath));
-    return command;
   }
 
   private static Process started(ProcessBuilder builder) {

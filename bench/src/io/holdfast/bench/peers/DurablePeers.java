@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  *
  * <pre>java … io.holdfast.bench.peers.DurablePeers ROUNDS MILLIS DIRECTORY</pre>
  *
- * {@code -Dbench.other.classpath} and {@code -Dbench.other.options} are those of {@link Peers}; {@code -Dbench.work}
- * says what to do instead.
+ * {@code -Dbench.work} says what to do instead.
  */
 public final class DurablePeers {
   /** A server runs for days: a JVM of the first ten seconds compiles as much as it serves. */
@@ -25,15 +24,10 @@ public final class DurablePeers {
 
   public static void main(String[] arguments) throws Exception {
     Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[2])), "peers");
-    String classpath = System.getProperty("java.class.path");
-    String otherClasspath = System.getProperty("bench.other.classpath", classpath);
-    String otherOptions = System.getProperty("bench.other.options", "");
     List<Contestant> contestants = new ArrayList<>();
     try {
-      contestants.add(Contestant.durable("holdfast", directory.resolve("host"), classpath,
-          System.getProperty("bench.options", "")));
-      if (!otherOptions.isEmpty() || !otherClasspath.equals(classpath)) {
-        contestants.add(Contestant.durable("other", directory.resolve("other"), otherClasspath, otherOptions));
+      for (Build build : Build.all()) {
+        contestants.add(Contestant.durable(build, directory));
       }
       Peers.addUnlessMissing(contestants, Contestant.durableRedis(directory.resolve("redis")), "Redis",
           "redis-server");

@@ -17,9 +17,7 @@ import java.util.function.Predicate;
 
 /** A {@code holdfast serve} that has the same data directory and the same addresses at every start. */
 public final class HostProcess {
-  /** A property for benchmarks: the heap of each host, as for {@code -Xmx}. */
-  public static final String HEAP = "holdfast.host.heap";
-  /** Another one: for how long a host may start. */
+  /** A property for benchmarks: for how long a host may start. */
   public static final String START_SECONDS = "holdfast.host.start.seconds";
   /** The key of all clients. */
   public static final String KEY = "the key of a cluster of tests";
@@ -39,7 +37,8 @@ public final class HostProcess {
   private List<String> prefix = List.of();
   private Process process; // null before the first start
   private String classPath = HostJvm.CLASS_PATH;
-  private String launcherOptions; // null unless the launcher starts it
+  private Path launcher; // null unless one starts it
+  private String launcherOptions;
 
   /**
    * Starts nothing yet.
@@ -69,6 +68,12 @@ public final class HostProcess {
 
   /** From its next start on, {@code ./holdfast} starts it. @param javaOptions its {@code HOLDFAST_JAVA_OPTS} */
   public HostProcess byLauncher(String javaOptions) {
+    return byLauncher(Path.of(LAUNCHER), javaOptions);
+  }
+
+  /** The same with the launcher of any build. */
+  public HostProcess byLauncher(Path script, String javaOptions) {
+    launcher = script;
     launcherOptions = javaOptions;
     return this;
   }
@@ -86,8 +91,8 @@ public final class HostProcess {
   // ---------------------------------------------------------------- what is done to it
 
   public HostProcess start() throws IOException {
-    List<String> command = launcherOptions != null ? new ArrayList<>(List.of(LAUNCHER))
-        : HostJvm.commandInCluster("-Xmx" + System.getProperty(HEAP, "256m"));
+    List<String> command = launcher != null ? new ArrayList<>(List.of(launcher.toString()))
+        : HostJvm.commandInCluster("-Xmx256m");
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--data", data().toString()));
     if (!arguments.contains("--http")) {
@@ -98,7 +103,7 @@ public final class HostProcess {
     Files.createDirectories(directory);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("HOLDFAST_AUTHKEY", KEY);
-    if (launcherOptions != null) {
+    if (launcher != null) {
       builder.environment().put("HOLDFAST_JAVA_OPTS", launcherOptions);
     }
     synchronized (this) {

@@ -1,0 +1,94 @@
+package io.holdfast.bench;
+
+import static io.holdfast.host.LocalCluster.await;
+
+import io.holdfast.bench.peers.Build;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.cluster.HostProcess;
+import io.holdfast.types.SharedCounter;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The first minute of three new hosts: their start, one change at a time against etcd, and a host that comes back.
+ *
+ * <pre>java … io.holdfast.bench.NewCluster ROUNDS MILLIS_A_ROUND DIRECTORY</pre>
+ */
+public final class NewCluster {
+
+  private NewCluster() {
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    int rounds = Integer.parseInt(arguments[0]);
+    long millis = Long.parseLong(arguments[1]);
+    Path directory = Path.of(arguments[2]);
+    Vertx vertx = Vertx.vertx();
+    Optional<Etcd> etcd = Etcd.start(vertx, directory);
+    try {
+      warmClient(vertx, directory, millis);
+      if (etcd.isPresent()) {
+        ThreeHosts.rate(etcd.get()::put, 16, millis);
+      } else {
+        System.out.println("etcd: not measured, it is not installed");
+      }
+      puts(etcd, millis);
+      for (Build build : Build.all()) {
+        try (ClusterOfHosts cluster = ThreeHosts.of(build, ThreeHosts.HEAP_MB, directory)) {
+          start(build.name() + ", three new hosts", cluster, cluster.hosts());
+          SharedObjects client = cluster.connect(vertx, cluster.owner());
+          changes(client.counter(ThreeHosts.COUNTER), rounds, millis);
+          await(client.close(), "the end of the client");
+          HostProcess follower = cluster.others().get(0);
+          follower.stop();
+          start(build.name() + ", a host that comes back", cluster, List.of(follower));
+        }
+        puts(etcd, millis);
+      }
+    } finally {
+      etcd.ifPresent(Etcd::close);
+      await(vertx.close(), "the end of Vert.x");
+    }
+  }
+
+  /** Otherwise the first calls would measure this JVM, too. */
+  private static void warmClient(Vertx vertx, Path directory, long millis) throws Exception {
+    HostProcess host = ThreeHosts.alone(directory);
+    try {
+      SharedObjects client = await(SharedObjects.connect(vertx,
+          BridgeAddress.of(host.start().awaitReady().getString("bridge"), HostProcess.KEY)), "a connection");
+      ThreeHosts.rate(client.counter(ThreeHosts.COUNTER)::add, 4, millis);
+      await(client.close(), "the end of the client");
+    } finally {
+      host.close();
+    }
+  }
+
+  private static void start(String what, ClusterOfHosts cluster, List<HostProcess> starting) throws Exception {
+    long began = System.nanoTime();
+    cluster.startAll();
+    System.out.printf(Locale.ROOT, "%s: READY after %.1f s, with %.1f s of processor time each%n", what,
+        (System.nanoTime() - began) / 1e9, ThreeHosts.used(starting).toMillis() / 1e3 / starting.size());
+  }
+
+  /** Before and after the hosts run: their compilers would slow etcd down. */
+  private static void puts(Optional<Etcd> etcd, long millis) throws InterruptedException {
+    if (etcd.isPresent()) {
+      System.out.printf(Locale.ROOT, "etcd, one change at a time: %.2f ms%n",
+          1e3 / ThreeHosts.rate(etcd.get()::put, 1, millis));
+    }
+  }
+
+  private static void changes(SharedCounter counter, int rounds, long millis) throws InterruptedException {
+    System.out.printf(Locale.ROOT, "  one change at a time, the mean of each %,d ms:", millis);
+    for (int round = 0; round < rounds; round++) {
+      System.out.printf(Locale.ROOT, " %.2f", 1e3 / ThreeHosts.rate(counter::add, 1, millis));
+    }
+    System.out.println(" ms");
+  }
+}
