@@ -265,6 +265,22 @@ class LauncherIT {
   }
 
   @Test
+  void theHostsOfAClusterGetAClassArchiveOfTheirOwn() throws Exception {
+    javaWithArchives();
+    Path alone = Files.writeString(directory.resolve("alone.json"), "{\"cluster\": {\"secretFile\": null}}");
+    Path joined = Files.writeString(directory.resolve("joined.json"), "{\"cluster\": {\"secretFile\": \"s\"}}");
+    try (NewFiles files = new NewFiles(cache())) {
+      runWithCache("ls");
+      String common = files.await("\\d+-\\d+\\.jsa").toString();
+      assertThat(archiveOf(runWithCache("serve", "--cluster-secret-file", "s"))).as("meanwhile").isEqualTo(common);
+      String own = files.await("cluster\\d+-\\d+\\.jsa").toString();
+      assertThat(archiveOf(runWithCache("serve", "--cluster-secret-file=s"))).isEqualTo(own);
+      assertThat(archiveOf(runWithCache("serve", "--config", joined.toString()))).isEqualTo(own);
+      assertThat(archiveOf(runWithCache("serve", "--config", alone.toString()))).isEqualTo(common);
+    }
+  }
+
+  @Test
   void firstStartsAtOneTimeMakeOneClassArchive() throws Exception {
     javaWithArchives();
     try (NewFiles files = new NewFiles(cache())) {

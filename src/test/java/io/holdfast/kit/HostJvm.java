@@ -1,6 +1,5 @@
 package io.holdfast.kit;
 
-import io.holdfast.cluster.ClusterOfHosts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,8 +16,6 @@ import java.util.List;
  * start hundreds, so they use the jar that was just built and an archive of its classes, as the launcher does.
  */
 public final class HostJvm {
-  /** A property for benchmarks: hosts get the compiler and the collector of {@code holdfast serve}. */
-  public static final String AS_SERVED = "holdfast.as.served";
   /** Options for any other JVM that ends soon. */
   public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -41,9 +38,7 @@ public final class HostJvm {
   /** The same for a host whose cluster has no other nodes than such hosts. */
   public static List<String> commandInCluster(String... options) {
     List<String> command = command(options);
-    if (!Boolean.getBoolean(AS_SERVED)) { // Hazelcast moves its 271 partitions whenever a host comes or goes
-      command.add(1, "-Dhazelcast.partition.count=13");
-    }
+    command.add(1, "-Dhazelcast.partition.count=13"); // it moves its 271 partitions whenever a host comes or goes
     return command;
   }
 
@@ -58,9 +53,7 @@ public final class HostJvm {
 
   private static List<String> options() {
     List<String> options = new ArrayList<>(List.of("-Dio.netty.jfr.enabled=false"));
-    if (!Boolean.getBoolean(AS_SERVED)) {
-      options.addAll(List.of(SHORT_LIVED.split(" ")));
-    }
+    options.addAll(List.of(SHORT_LIVED.split(" ")));
     String electionTimeoutMs = System.getProperty(ClusterTurn.ELECTION_TIMEOUT);
     if (electionTimeoutMs != null) {
       options.add("-D" + ClusterTurn.ELECTION_TIMEOUT + "=" + electionTimeoutMs);
@@ -93,10 +86,8 @@ public final class HostJvm {
   private static void make(Path archive) throws IOException {
     Path made = Path.of(archive + ".new");
     Path data = Files.createTempDirectory("rehearsal");
-    Files.writeString(data.resolve("secret"), "the secret of a rehearsal");
     run("-Xshare:off", "-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=" + archive + ".classes", "-cp", JAR,
-        "io.holdfast.cli.Rehearsal", data.toString(), "--cluster", ClusterOfHosts.freeAddress(), "--expect", "1",
-        "--cluster-secret-file", "secret");
+        "io.holdfast.cli.Rehearsal", data.toString(), "cluster");
     run("-Xshare:dump", "-XX:SharedClassListFile=" + archive + ".classes", "-XX:SharedArchiveFile=" + made, "-cp",
         JAR);
     if (Files.exists(made)) {
