@@ -104,6 +104,7 @@ class PartitionsPageIT {
         "holdfast_cluster_spare_hosts 0.0", "holdfast_partition_copies{partition=\"2\",state=\"working\"} 2.0");
     assertThat(ofBoth).filteredOn(line -> line.matches("holdfast_partition_leader.* 1.0")).hasSize(3);
     assertThat(ofBoth).filteredOn(line -> line.startsWith("holdfast_partition_bytes")).hasSize(3);
+    assertThat(ofBoth).anyMatch(line -> line.startsWith("holdfast_partition_lag_entries{"));
     assertThat(ofBoth).filteredOn(line -> line.matches("holdfast_quota_used.*\"objects\".*")).singleElement().asString()
         .endsWith(" 1.0");
     assertThat(ofBoth).filteredOn(line -> line.startsWith("holdfast_journal_write_seconds_count")).hasSize(2);
