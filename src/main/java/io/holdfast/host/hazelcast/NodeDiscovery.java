@@ -147,6 +147,14 @@ public final class NodeDiscovery extends HazelcastClusterManager {
     }
   }
 
+  /** A host that stops need not wait for this: the others remove the entries of a member that has left. */
+  @Override
+  public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
+    Future<Void> removed = Future.future(written -> super.removeRegistration(address, registration, written));
+    (address.startsWith(OWN_ADDRESSES) ? removed.timeout(LONGEST_WRITE_MS, TimeUnit.MILLISECONDS)
+        .recover(e -> removed.isComplete() ? removed : Future.succeededFuture()) : removed).onComplete(promise);
+  }
+
   private void unlessStalled(String what, Future<Void> written, Completable<Void> promise) {
     written.timeout(LONGEST_WRITE_MS, TimeUnit.MILLISECONDS).recover(e -> {
       if (written.isComplete()) {

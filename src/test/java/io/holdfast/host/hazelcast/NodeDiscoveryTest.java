@@ -140,7 +140,7 @@ class NodeDiscoveryTest {
   }
 
   @Test
-  void aNodeStartsAndIsReachedWhileTheMapsOfHazelcastStall() throws IOException {
+  void aNodeStartsIsReachedAndStopsWhileTheMapsOfHazelcastStall() throws IOException {
     int port = freePort();
     Vertx first = join(at(port), new VertxOptions());
     HazelcastInstance member = discovery(first).getHazelcastInstance();
@@ -148,7 +148,9 @@ class NodeDiscoveryTest {
     ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine().getOperationService()
         .executeOnPartitions(new Stall(over), allPartitionsOf(member));
     try {
-      arrives(listening(join(at(freePort()).addSeed("127.0.0.1:" + port), new VertxOptions())), "during the stall");
+      Vertx other = listening(join(at(freePort()).addSeed("127.0.0.1:" + port), new VertxOptions()));
+      arrives(other, "during the stall");
+      await(other.close(), "its end");
     } finally {
       over.countDown();
     }
