@@ -30,6 +30,9 @@ final class BridgeCall extends Call {
 
   /** The next in the list of answered calls of {@link BridgeLoop}. */
   BridgeCall answeredBefore;
+  /** Its neighbours in a {@link CallChain}. */
+  BridgeCall older;
+  BridgeCall newer;
 
   /**
    * @param address where the frame was sent

@@ -102,6 +102,10 @@ final class BridgeConnection implements Session.Attachment {
     return !isOver() && calls.mayRead() && (client == null || client.mayRead());
   }
 
+  boolean hasOpenCalls() {
+    return !calls.isEmpty();
+  }
+
   /** Whether nothing that the client sends matters any more. */
   boolean isOver() {
     return closed || ending;

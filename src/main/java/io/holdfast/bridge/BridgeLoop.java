@@ -27,6 +27,8 @@ final class BridgeLoop {
   private byte[] encoded;
   private List<BridgeConnection> dirty = new ArrayList<>();
   private List<BridgeConnection> spare = new ArrayList<>();
+  private long reads;
+  private boolean collects;
   private boolean flushWaits;
   private boolean handsOver;
 
@@ -85,29 +87,46 @@ final class BridgeLoop {
       oldest.connection().answered(oldest);
       oldest = next;
     }
-    end(outer);
+    end(outer, false);
+  }
+
+  /** The number of this read, among those of all connections. */
+  long countRead() {
+    return ++reads;
   }
 
   /** Collects output, and calls for other loops, until {@link #end}. @return the argument for that */
   boolean begin() {
-    boolean outer = !flushWaits;
+    boolean outer = !collects;
     if (outer) {
-      flushWaits = true;
+      collects = true;
       handsOver = HandoffBatch.begin();
     }
     return outer;
   }
 
-  void end(boolean outer) {
+  /** @param moreFollows whether other loops may answer in a moment: then one write can take their answers, too */
+  void end(boolean outer, boolean moreFollows) {
     if (outer) {
       HandoffBatch.end(handsOver); // first: the others work while this loop sends
-      flush();
+      collects = false;
+      if (!moreFollows) {
+        flush();
+      } else if (!dirty.isEmpty()) {
+        flushSoon();
+      }
     }
   }
 
   /** The connection has output; it is sent at the end of this turn of the loop. */
   void dirty(BridgeConnection connection) {
     dirty.add(connection);
+    if (!collects) {
+      flushSoon();
+    }
+  }
+
+  private void flushSoon() {
     if (!flushWaits) {
       flushWaits = true;
       run(this::flush);

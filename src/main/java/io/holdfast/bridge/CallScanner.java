@@ -8,7 +8,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.List;
  * <p>Both must read the same; a test compares them. Not thread-safe.
  */
 final class CallScanner {
-  private static final byte[] SEND = Json.ascii("send");
+  private static final byte[] SEND = Json.ascii("send\"");
   private static final int MOST_DIGITS = 18; // whatever they are, they fit a long
   private static final long NONE = -1;
 
@@ -31,41 +30,26 @@ final class CallScanner {
     OP("op"), ARGS("args"), CALL("call"), FLOOR("floor"), INCARNATION("incarnation"), TIMEOUT("timeout"),
     HOLDER("holder");
 
-    private static final Field[][] BY_LENGTH = new Field[13][0];
+    private static final Field[][] BY_INITIAL = new Field[256][0];
 
     static {
       for (Field field : values()) {
-        int length = field.name.length;
-        BY_LENGTH[length] = Arrays.copyOf(BY_LENGTH[length], BY_LENGTH[length].length + 1);
-        BY_LENGTH[length][BY_LENGTH[length].length - 1] = field;
+        Field[] alike = Arrays.copyOf(BY_INITIAL[field.name[0]], BY_INITIAL[field.name[0]].length + 1);
+        alike[alike.length - 1] = field;
+        BY_INITIAL[field.name[0]] = alike;
       }
     }
 
-    private final byte[] name;
+    private final byte[] name; // with its closing quote
 
     Field(String name) {
-      this.name = Json.ascii(name);
-    }
-
-    /** Null when no field is called so. */
-    static Field named(byte[] bytes, int from, int to) {
-      if (to - from < BY_LENGTH.length) {
-        for (Field field : BY_LENGTH[to - from]) {
-          if (Arrays.equals(bytes, from, to, field.name, 0, field.name.length)) {
-            return field;
-          }
-        }
-      }
-      return null;
+      this.name = Json.ascii(name + '"');
     }
   }
-
 
   private byte[] bytes;
   private int at;
   private int end;
-  private int textFrom; // of the text last passed
-  private int textTo;
   private int seen; // one bit for each field
   private InboundFrame frame;
   private CallFields call; // of the frame
@@ -108,7 +92,7 @@ final class CallScanner {
     switch (field) {
       case TYPE -> {
         frame.type = FrameType.SEND;
-        return text() && Arrays.equals(bytes, textFrom, textTo, SEND, 0, SEND.length);
+        return skip('"') && skip(SEND);
       }
       case ADDRESS -> {
         frame.address = plainText();
@@ -246,15 +230,19 @@ final class CallScanner {
 
   /** Passes the name of a field and the colon. Null when it is none of ours, or has been there before. */
   private Field field() {
-    if (!text()) {
+    if (!skip('"') || at == end) {
       return null;
     }
-    Field field = Field.named(bytes, textFrom, textTo);
-    if (field == null || has(field) || !skip(':')) {
-      return null;
+    for (Field field : Field.BY_INITIAL[bytes[at] & 0xff]) {
+      if (skip(field.name)) {
+        if (has(field) || !skip(':')) {
+          return null;
+        }
+        seen |= 1 << field.ordinal();
+        return field;
+      }
     }
-    seen |= 1 << field.ordinal();
-    return field;
+    return null;
   }
 
   private boolean has(Field field) {
@@ -275,44 +263,49 @@ final class CallScanner {
 
   /** Passes that byte when it is next. */
   private boolean skip(char wanted) {
-    if (next() != wanted) {
-      return false;
-    }
-    at++;
-    return true;
-  }
-
-  /** Passes a text in quotes, of printable ASCII without escapes. */
-  private boolean text() {
-    if (!skip('"')) {
-      return false;
-    }
-    textFrom = at;
-    while (at < end) {
-      byte b = bytes[at++];
-      if (b == '"') {
-        textTo = at - 1;
-        return true;
-      }
-      if (b < ' ' || b == '\\') { // below it are all bytes that are not ASCII, too
-        return false;
-      }
+    if (at < end && bytes[at] == wanted || next() == wanted) {
+      at++;
+      return true;
     }
     return false;
   }
 
-  /** As {@link #text}. Null when it is not plain. */
+  /** Passes these bytes when they are next. For so few, a loop is faster than {@code Arrays.equals}. */
+  private boolean skip(byte[] wanted) {
+    if (wanted.length > end - at) {
+      return false;
+    }
+    for (int i = 0; i < wanted.length; i++) {
+      if (bytes[at + i] != wanted[i]) {
+        return false;
+      }
+    }
+    at += wanted.length;
+    return true;
+  }
+
+  /** Passes a text in quotes. Null unless it is printable ASCII without escapes. */
+  @SuppressWarnings("deprecation") // right for ASCII; the constructor with a charset is too long to be inlined
   private String plainText() {
-    return text() ? new String(bytes, textFrom, textTo - textFrom, StandardCharsets.ISO_8859_1) : null;
+    if (!skip('"')) {
+      return null;
+    }
+    int from = at;
+    for (int i = from; i < end; i++) {
+      byte b = bytes[i];
+      if (b == '"') {
+        at = i + 1;
+        return new String(bytes, 0, from, i - from);
+      }
+      if (b < ' ' || b == '\\') { // below it are all bytes that are not ASCII, too
+        return null;
+      }
+    }
+    return null;
   }
 
   private boolean word(byte[] word) {
-    int to = at + word.length;
-    if (to > end || !Arrays.equals(bytes, at, to, word, 0, word.length)) {
-      return false;
-    }
-    at = to;
-    return isEndOfWord();
+    return skip(word) && isEndOfWord();
   }
 
   /** A whole number from 0; {@link #NONE} when there is none, or one that is not plain. */

@@ -33,6 +33,7 @@ final class FrameReader implements FrameDecoder.Sink {
   private final FrameDecoder decoder;
   private FrameMemory.Claim memory; // for the large frame that is arriving; else null
   private long burstBeganNs;
+  private long lastRead; // its number among those of the loop
   private int frames;
   private boolean othersGoFirst;
   private boolean decoding;
@@ -81,7 +82,10 @@ final class FrameReader implements FrameDecoder.Sink {
       connection.endBecauseOf(new TooLarge(e.getMessage()));
     } finally {
       decoding = false;
-      loop.end(outer);
+      // A client that has the loop to itself gains more by early answers than by fewer writes.
+      long before = lastRead;
+      lastRead = loop.countRead();
+      loop.end(outer, lastRead != before + 1 && connection.hasOpenCalls());
     }
   }
 

@@ -8,9 +8,7 @@ import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.model.Call;
 import io.holdfast.object.HandoffBatch;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
@@ -28,7 +26,7 @@ final class OpenCalls {
   private final BridgeOptions options;
   private final BridgeLoop loop;
   private final ConnectionOutput out;
-  private final Set<BridgeCall> calls = new LinkedHashSet<>(); // oldest first
+  private final CallChain calls = new CallChain();
   private final ArrayDeque<BridgeCall> heldAnswers = new ArrayDeque<>(0);
   private int burst; // calls under way on other loops that may all be answered at any moment
   private boolean burstWaits;

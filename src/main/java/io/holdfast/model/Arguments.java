@@ -38,7 +38,8 @@ public final class Arguments {
 
   /** As above. */
   public static Arguments positional(List<Value> values) {
-    return positional(values.toArray(new Value[0]));
+    // toArray checks the type of each element, which is slow for an interface
+    return values.size() == 1 ? positional(values.get(0)) : positional(values.toArray(new Value[0]));
   }
 
   /** Arguments by the names of the operation's parameters. */
