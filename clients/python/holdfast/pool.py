@@ -4,8 +4,9 @@ import importlib
 import os
 import queue
 import threading
+import time
 from multiprocessing import pool
-from typing import Any, Callable, Dict, Iterable, List, Optional, Sized, Tuple, TypeVar, cast
+from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Sized, Tuple, TypeVar, cast
 
 from .locks import WORKERS
 from .paced import Ordered, Unordered
@@ -15,6 +16,7 @@ from .values import encoded
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
 MOST_AHEAD = 1_000  # tasks of an imap whose results the program has not taken
+GATHER_S = 0.002  # the tasks of a map that are ready within this time share one write
 
 
 class _Place:
@@ -75,6 +77,7 @@ class Pool(pool.ThreadPool):
         self._room = threading.BoundedSemaphore(MOST_SENT if processes is None else max(1, 2 * processes))
         self._sent: Dict[Call, None] = {}
         self._over = threading.Event()
+        self._gathers = threading.Event()  # whether the pool's thread sends the tasks of a map
         if processes is None:
             offered = line.call(prefix_of(WORKERS), "offered", '"')
             processes = sum(worker["code"] for worker in offered["workers"]) or os.cpu_count() or 1
@@ -114,6 +117,23 @@ class Pool(pool.ThreadPool):
                     results.finish()
         super().join()
 
+    def _guarded_task_generation(self: Any, job: int, func: Any, iterable: Iterable[Any]) -> Any:
+        tasks = super()._guarded_task_generation(job, func, iterable)  # type: ignore[misc]
+        # the items of an imap may depend on its results, so its tasks never wait for each other
+        return self._gathered(tasks) if isinstance(self._cache.get(job), pool.MapResult) else tasks
+
+    def _gathered(self, tasks: Iterator[Any]) -> Iterator[Any]:
+        """Each write wakes the host, and that a worker, which costs more than a short task."""
+        self._gathers.set()
+        since = time.monotonic()
+        for task in tasks:
+            yield task
+            if time.monotonic() - since > GATHER_S:
+                self._line.flush()
+                since = time.monotonic()
+        self._gathers.clear()
+        self._line.flush()
+
     def _has_tasks(self) -> bool:
         return bool(self._cache) and not self._over.is_set()  # type: ignore[attr-defined]
 
@@ -126,8 +146,8 @@ class Pool(pool.ThreadPool):
         self._inqueue: Any = queue.SimpleQueue()
         self._outqueue: Any = queue.SimpleQueue()
         self._quick_get = self._outqueue.get
-        line, room, sent, over, prepared, answers = (
-            self._line, self._room, self._sent, self._over, self._prepared, self._outqueue)
+        line, room, sent, over, prepared, answers, gathers = (
+            self._line, self._room, self._sent, self._over, self._prepared, self._outqueue, self._gathers)
 
         def put(task: Optional[Tuple[int, int, Any, Tuple[Any, ...], Dict[str, Any]]]) -> None:
             if task is None:
@@ -135,9 +155,11 @@ class Pool(pool.ThreadPool):
             job, index = task[:2]
             function, args, named = prepared(*task[2:])
             arguments = encoded((function, list(args), named))  # raises what the caller of the pool should see
-            while not room.acquire(timeout=0.1):
-                if over.is_set():
-                    return
+            if not room.acquire(blocking=False):
+                line.flush()
+                while not room.acquire(timeout=0.1):
+                    if over.is_set():
+                        return
 
             def answered(call: Call) -> None:
                 sent.pop(call, None)
@@ -153,7 +175,7 @@ class Pool(pool.ThreadPool):
                     return False, error
 
             try:
-                call = line.start(prefix_of(WORKERS), "run", '","args":' + arguments, None, answered)
+                call = line.start(prefix_of(WORKERS), "run", '","args":' + arguments, None, answered, gathers.is_set())
             except BaseException:
                 room.release()
                 raise
@@ -167,3 +189,4 @@ class Pool(pool.ThreadPool):
         for call in list(self._sent):
             self._line.cancel(call)
         super().terminate()
+        self._line.flush()  # a map that was cut off may have left calls

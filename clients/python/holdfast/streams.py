@@ -49,6 +49,7 @@ class Plain:
     """A TCP connection. Both operations raise BlockingIOError when they have waited for long."""
 
     waits = True  # whether recv() has taken nothing yet, if it has not returned
+    held = b""  # frames that go out with the next ones
 
     def __init__(self, made: socket.socket) -> None:
         self.socket = made

@@ -23,6 +23,7 @@ from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
 ONE_READ = (READ_BYTES,)
+MOST_HELD = 32_768  # bytes of calls that wait for a common write
 TELLING: List[bytes] = []  # as Connection.pause: a callback runs
 CONNECT_S = 5.0
 LONGEST_PAUSE_S = 1.0  # between two attempts to reach a host
@@ -95,8 +96,10 @@ class Connection:
             raise
 
     def start(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None,
-              callback: Optional[Callable[[Call], None]] = None) -> Call:
-        """Sends a call, or leaves it to the thread that connects again."""
+              callback: Optional[Callable[[Call], None]] = None, hold: bool = False) -> Call:
+        """Sends a call, or leaves it to the thread that connects again.
+
+        @param hold: whether it may wait for the next write, or for flush()"""
         self._refuse_if_interrupted()
         call = Call(prefix, op, rest, timeout)
         if callback is not None:
@@ -106,14 +109,14 @@ class Connection:
                 raise RuntimeError("%s did not run: its answer needs a thread, and Python starts no more. Make this "
                                    "call before the main thread ends" % call)
         try:
-            self._start(call)
+            self._start(call, hold)
         except BaseException:
             if callback is not None:
                 self.keeper.count(promises=-1)
             raise
         return call
 
-    def _start(self, call: Call) -> None:
+    def _start(self, call: Call, hold: bool = False) -> None:
         if self.closed:
             raise Unavailable("this manager is closed")
         session = self.session
@@ -128,12 +131,22 @@ class Connection:
             if stream is not None and (not quiet and not self.probing or self._answers(stream, call.created)):
                 try:
                     call.sent = call.created
-                    self._send(stream, frame)
+                    if hold and len(stream.held) + len(frame) < MOST_HELD:
+                        stream.held += frame
+                    else:
+                        self._send(stream, frame)
                 except BaseException:  # a signal; it may not have been sent
                     stream.end()
                     raise
         if self.dropped:
             self._drop()
+
+    def flush(self) -> None:
+        """Sends the calls that were held."""
+        with self.sending:
+            stream = self.stream
+            if stream is not None and stream.held:
+                self._send(stream, b"")
 
     def _catch_up(self) -> None:
         """Reads what has come while nobody waited, perhaps the end of the connection."""
@@ -181,12 +194,15 @@ class Connection:
         if time.monotonic() - call.created > self.settings.patience:
             raise Unavailable("%s did not run: this program has %d unanswered calls, the host's limit"
                               % (call, len(self.session.pending)))
+        self.flush()
         self._while_reading(self._step, self.tick)
 
     def _send(self, stream: Plain, data: bytes) -> bool:
         """Writes all of it. If that is impossible, the thread that reads finds out, and sends the call again."""
         whole = False
         try:
+            if stream.held:
+                data, stream.held = stream.held + data, b""
             sent = stream.send(data)
             while sent < len(data):
                 sent += self._send_slowly(stream, memoryview(data)[sent:])  # no copies of a long frame

@@ -23,6 +23,7 @@ import importlib
 import importlib.machinery
 import inspect
 import io
+import itertools
 import os
 import pickle
 import queue
@@ -52,6 +53,8 @@ LEND_AFTER_S = 0.25  # a function that waits for a pool is seen after twice that
 MOST_AHEAD = 16  # calls that a process takes at once, while functions are short
 SHORT_S = 0.0005  # on average
 AHEAD_S = 0.005  # after this time, others get those that it has not begun
+MOST_GROUPED = 128  # tasks that all threads of a pool have sent in groups
+LONGEST_GROUPED = 16_384  # bytes of a task; with more, its own request costs little beside them
 GREETING_S = 10  # how long the host may take for its first words
 # after 10 s of silence the system asks 3 times, every 5 s. macOS has the second name for the first option
 PROBES = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
@@ -649,13 +652,23 @@ def all_are_busy(host):
         return False  # the host is away
 
 
+class OneCall(threading.local):
+    """Stands for the server's stop event, and lets each thread leave when it has answered its call. At the end of a
+    connection it would leave by two exceptions, which take longer than a short method."""
+
+    line = None
+
+    def is_set(self) -> bool:
+        return self.line.task is None
+
+
 class Server(managers.Server):
     """CPython's manager server, without a port of its own."""
 
     def __init__(self, registry, authkey):
         self.registry, self.authkey, self.address = registry, process.AuthenticationString(authkey), None
         self.id_to_obj, self.id_to_refcount, self.id_to_local_proxy_obj = {"0": (None, ())}, {}, {}
-        self.mutex, self.stop_event = threading.Lock(), threading.Event()
+        self.mutex, self.stop_event = threading.Lock(), OneCall()
 
 
 def own_id(ident):
@@ -680,8 +693,6 @@ class Line:
         self.taker, self.task, self.of_pool = taker, task, of_pool
 
     def recv(self):
-        if self.task is None:
-            raise EOFError  # the server leaves, and keeps nothing of the call alive
         # what is raised here, the server reports to the caller
         args, named = opened(self.task, passed_on if self.of_pool else pickle.loads)
         if self.of_pool and self.task["method"].endswith("_async"):
@@ -828,9 +839,11 @@ class Objects(Worker):
                 self.left(taker.thread)
 
     def call(self, taker, task):
-        line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
+        server = self.server
+        line = Line(taker, task, isinstance(server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
+        server.stop_event.line = line
         try:
-            self.server.serve_client(line)
+            server.serve_client(line)
         except SystemExit as error:
             if line.task:
                 line.send(("#ERROR", error))  # the method has called sys.exit()
@@ -1038,6 +1051,34 @@ class Preparation:
         return self.codes[key][1]
 
 
+class Group:
+    """Tasks of a map that share one request, which costs more than a short task. The host still gives each of them to
+    whichever worker is free. A map has no result before its last task, so it loses nothing by the common answer."""
+
+    def __init__(self, numbers: list, pickles: list, tell) -> None:
+        """@param numbers: the job and index of each; @param tell: takes these and an outcome"""
+        self.numbers, self.pickles, self.tell = numbers, pickles, tell
+
+    def run(self, link):
+        """Ends as the first task, whose place it has in the pool."""
+        try:
+            results = link().ask(WORKERS, "run_all", self.pickles)
+        except Exception as error:
+            for number in self.numbers[1:]:
+                self.tell(number + ((False, error),))
+            raise
+        for place in range(1, len(results)):
+            self.tell(self.numbers[place] + ((True, results[place]),))
+        return results[0]
+
+
+def takes_groups(link: Link) -> bool:
+    try:
+        return link.ask(WORKERS, "run_all", []) == []
+    except managers.RemoteError:
+        return False  # a host before version 0.3
+
+
 class Elsewhere:
     """Runs the tasks of one pool in the workers of the host. Each thread of the pool has a connection of its own."""
 
@@ -1046,7 +1087,26 @@ class Elsewhere:
         self.preparation = preparation
 
     def __call__(self, function, args, named):
+        if isinstance(function, Group):
+            return function.run(self.link)
         return self.link().ask(WORKERS, "run", *self.preparation.of(function, args, named))
+
+    def grouped(self, tasks, size: int, tell):
+        """The tasks of a map, with a Group in place of several for as long as they are small."""
+        for some in iter(lambda: list(itertools.islice(tasks, size)), []):
+            pickles = list(itertools.takewhile(bool, map(self.small_pickle, some)))
+            if len(pickles) < len(some):
+                yield from itertools.chain(some, tasks)
+            else:
+                yield some[0][:2] + (Group([task[:2] for task in some], pickles, tell), (), {})
+
+    def small_pickle(self, task: tuple) -> bytes:
+        """Empty if the task needs a request of its own."""
+        try:
+            data = dumps(self.preparation.of(*task[2:]))
+        except Exception:
+            return b""  # it fails again there, and the caller gets the error
+        return data if len(data) <= LONGEST_GROUPED else b""
 
     def link(self):
         thread = threading.get_ident()
@@ -1070,13 +1130,16 @@ class Pool(pool.ThreadPool):
 
     runs_in_workers = True
     _state = None  # until it has begun: wrong options are refused earlier
+    _group_size = 1  # with groups, more tasks may run at one time than the pool has threads
 
     def __init__(self, host, processes=None, initializer=None, initargs=(), maxtasksperchild=None):
         preparation = Preparation(initializer, initargs, maxtasksperchild)
         if processes is None:
             with Link(host) as link:
                 workers = sum(worker["code"] for worker in link.ask(WORKERS, "offered")["workers"])
-            processes = 2 * workers or 1  # while one task runs, the next waits in the host
+                processes = 2 * workers or 1  # while one task runs, the next waits in the host
+                if takes_groups(link):
+                    self._group_size = MOST_GROUPED // processes
         self._elsewhere = Elsewhere(host, preparation)
         pool.Pool.__init__(self, processes)
         weakref.finalize(self, self._elsewhere.close)
@@ -1085,6 +1148,12 @@ class Pool(pool.ThreadPool):
         super()._setup_queues()
         put, elsewhere = self._inqueue.put, self._elsewhere  # a reference to the pool itself would keep it alive
         self._quick_put = lambda task: put(task and (task[0], task[1], elsewhere, task[2:], {}))
+
+    def _guarded_task_generation(self, job: int, function, iterable):
+        tasks = super()._guarded_task_generation(job, function, iterable)
+        if self._group_size > 1 and isinstance(self._cache.get(job), pool.MapResult):
+            return self._elsewhere.grouped(tasks, self._group_size, self._outqueue.put)
+        return tasks
 
     def terminate(self):
         self._elsewhere.close()
@@ -1293,6 +1362,8 @@ def main():
                         help="how long calls may still run after SIGTERM or Ctrl-C (default: %(default)s)")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
+    if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end
+        parser.exit(UNUSABLE, "holdfast worker: this is Python %d.%d; use 3.8 or later\n" % sys.version_info[:2])
     try:
         authkey = key_of(options.authkey_file)
     except OSError as error:

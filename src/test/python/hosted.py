@@ -85,6 +85,10 @@ def process(number):
     return os.getpid()
 
 
+def meet(barrier):
+    return barrier.wait(60)
+
+
 def slow_square(number):
     time.sleep(0.005)
     return number * number

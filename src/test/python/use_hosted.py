@@ -3,13 +3,14 @@
 
 Ends with 0 when all is as it should be."""
 import os
+import pickle
 import signal
 import sys
 import tempfile
 import threading
 import time
-from multiprocessing import current_process
-from multiprocessing.managers import RemoteError, SyncManager
+from multiprocessing import connection, current_process
+from multiprocessing.managers import RemoteError, SyncManager, dispatch
 
 import hosted
 
@@ -90,6 +91,29 @@ def pool(client):
     with client.Pool(1, hosted.greet, ("hello",), maxtasksperchild=2) as tasks:
         assert tasks.map(hosted.greeting, range(5), 1) == ["hello"] * 5
     assert "maxtasksperchild must be" in str(raises(RemoteError, client.Pool, 1, None, (), 0))
+
+
+def groups(client):
+    """The tasks of a map share requests if the pool has no limit. Each still runs, fails and is repeated alone."""
+    with client.Pool() as tasks:
+        assert tasks.map(hosted.square, range(500), 1) == [n * n for n in range(500)]
+        assert sorted(tasks.map(hosted.meet, [client.Barrier(2)] * 2, 1)) == [0, 1]
+        sizes = [1] * 30 + [100_000] + [1] * 30
+        assert tasks.map(len, [bytes(size) for size in sizes], 1) == sizes
+        loop = []
+        loop.append(loop)
+        assert all(each[0] is each[0][0] for each in tasks.map(list, [loop] * 3, 1))
+        raises(ZeroDivisionError, tasks.starmap, divmod, [(1, n) for n in range(-30, 30)], 1)
+        assert tasks.map(hosted.die_once, [tempfile.mktemp()] * 5, 1) == ["the second attempt"] * 5
+        tasks.close()
+        tasks.join()
+    none = pickle.dumps(None)
+    with connection.Client(client.address, authkey=current_process().authkey) as line:
+        dispatch(line, None, "accept_connection", ("MainProcess",))
+        assert "at most 1000" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([none] * 1001,)))
+        assert "the pickle of" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([none],)))
+        raises(RemoteError, dispatch, line, "workers", "run_all", ([b"garbage"],))
+        assert dispatch(line, "workers", "run_all", ([],)) == []
 
 
 def lost(client, rounds):

@@ -24,7 +24,7 @@ final class Invocation {
   private final List<Value> positional;
   private final Map<String, Value> named;
   private Value[] bound;
-  private volatile PythonCall latest; // null before the first
+  private volatile List<PythonCall> latest = List.of();
   private volatile boolean cancelled;
 
   Invocation(PythonSetup setup, Referent referent, Supplier<Caller> caller, List<Value> positional,
@@ -84,7 +84,19 @@ final class Invocation {
 
   Future<Value> operation(String operation, Arguments arguments) {
     PythonCall call = new PythonCall(caller.get(), referent.object().name(), operation, arguments);
-    latest = call; // first: who cancels looks for it after having set the flag
+    latest = List.of(call); // first: who cancels looks for it after having set the flag
+    return send(call);
+  }
+
+  /** Calls an operation several times without waiting in between. Completes when all calls have ended. */
+  Future<List<Value>> sideBySide(String operation, List<Arguments> ofEach) {
+    List<PythonCall> calls = ofEach.stream()
+        .map(arguments -> new PythonCall(caller.get(), referent.object().name(), operation, arguments)).toList();
+    latest = calls;
+    return Future.join(calls.stream().map(this::send).toList()).map(all -> all.list());
+  }
+
+  private Future<Value> send(PythonCall call) {
     return cancelled ? Future.failedFuture(new Cancelled(call + " was cancelled before it ran"))
         : setup.objects().send(call);
   }
@@ -92,10 +104,7 @@ final class Invocation {
   /** Ends what waits, and calls no operation any more. Callable from any thread. */
   void cancel() {
     cancelled = true;
-    PythonCall running = latest;
-    if (running != null) {
-      running.abandon();
-    }
+    latest.forEach(PythonCall::abandon);
   }
 
   /** Calls an operation of the object and answers with its result. */

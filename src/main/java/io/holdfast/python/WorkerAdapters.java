@@ -1,6 +1,7 @@
 package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Arguments;
 import io.holdfast.pickle.MalformedPickle;
 import io.holdfast.pickle.PickleWriter;
 import io.holdfast.value.BytesValue;
@@ -21,6 +22,7 @@ import java.util.Map;
  * it could not open the arguments or pickle the result.
  */
 final class WorkerAdapters {
+  private static final int MOST_TASKS = 1_000; // of one run_all
   private static final Value PICKLE = Value.of("pickle");
   private static final Value PROBLEM = Value.of("problem");
   private static final Value RESULT = Value.of("result");
@@ -43,6 +45,7 @@ final class WorkerAdapters {
         .unchecked("offered", "offered")
         .method("workers.call(function, args=(), named=None, tries=3)", call -> task(call, "call"))
         .method("workers.run(code, args=(), named=None, tries=3)", call -> task(call, "run"))
+        .method("workers.run_all(tasks)", WorkerAdapters::runAll)
         .unchecked("invoke", "invoke")
         .method("workers.take(worker, done=(), most=1, wait=None, thread=None)", WorkerAdapters::take)
         .opaque("holdfast.pool").build();
@@ -53,6 +56,25 @@ final class WorkerAdapters {
     Value named = call.argument(2);
     return call.reply(operation, call.argument(0), contents.opened(call.argument(1)),
         named == NoneValue.NONE ? DictValue.of() : contents.opened(named), call.argument(3));
+  }
+
+  /** One {@code run} for each pickle. When all have ended, answers with their results, or the first one's failure. */
+  private static Future<Reply> runAll(Invocation call) {
+    if (!(call.argument(0) instanceof ListValue tasks) || tasks.items().size() > MOST_TASKS) {
+      throw Raised.typeError("run_all takes a list of at most " + MOST_TASKS + " tasks");
+    }
+    Contents contents = call.setup().contents();
+    return call.sideBySide("run", tasks.items().stream().map(task -> argumentsOfRun(task, contents)).toList())
+        .map(results -> Reply.of(Value.list(results)));
+  }
+
+  private static Arguments argumentsOfRun(Value task, Contents contents) {
+    if (task instanceof BytesValue pickle && contents.opened(contents.read(pickle.value())) instanceof TupleValue tuple
+        && tuple.items().size() == 3) {
+      List<Value> parts = tuple.items();
+      return Arguments.positional(parts.get(0), contents.opened(parts.get(1)), contents.opened(parts.get(2)));
+    }
+    throw Raised.typeError("a task of run_all is the pickle of (code, args, named)");
   }
 
   private static Future<Reply> take(Invocation call) {

@@ -93,7 +93,7 @@ class WorkersIT {
     Path own = Files.createDirectory(directory.resolve(worker + "-" + client));
     try (ServedHost host = ServedHost.start(own)) {
       try (AttachedWorkers workers = AttachedWorkers.start(worker.executable(), host, TESTS, "hosted", 3)) {
-        for (String each : List.of("objects", "errors", "pool", "nested")) {
+        for (String each : List.of("objects", "errors", "pool", "groups", "nested")) {
           run(client.executable(), host, TESTS.resolve("use_hosted.py"), each);
         }
         String rounds = String.valueOf(TestExtent.of(5, 10));

@@ -14,6 +14,7 @@ final class Workforce {
   private static final int MOST_MISSING = 10_000;
 
   private final Map<String, PoolWorker> byDigest = new LinkedHashMap<>(); // the longest without a new call first
+  private final Map<String, PoolWorker> byId = new HashMap<>(); // of those that have called; saves a digest each time
   private final Map<String, PoolWorker> byNumber = new HashMap<>();
   /** What nobody offers any more, and since when, the longest first: a worker that ended may soon be replaced. */
   private final Map<Need, Long> missing = new LinkedHashMap<>();
@@ -26,6 +27,7 @@ final class Workforce {
 
   void remove(PoolWorker worker) {
     byDigest.remove(worker.digest());
+    byId.values().remove(worker);
     byNumber.remove(String.valueOf(worker.number()));
   }
 
@@ -64,7 +66,7 @@ final class Workforce {
 
   /** Null when there is none. */
   PoolWorker find(String id) {
-    return byDigest.get(PoolWorker.digestOf(id));
+    return byId.computeIfAbsent(id, unknown -> byDigest.get(PoolWorker.digestOf(unknown)));
   }
 
   /** Null when it is gone. @param number as others know it */
