@@ -45,7 +45,7 @@ class DependencyDirectionTest {
         .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("bridge").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http")
         .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "demo")
-        .whereLayer("connection").mayNotBeAccessedByAnyLayer()
+        .whereLayer("connection").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("pickle").mayOnlyBeAccessedByLayers("bridge", "python", "connection")
         .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo")
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",

@@ -22,20 +22,26 @@ import java.util.UUID;
  */
 final class Rehearsal {
   private static final String READY = "READY ";
+  private static final int ROUNDS_FOR_PROFILES = 2_000;
+  private static final String KEY = UUID.randomUUID().toString();
 
   private Rehearsal() {
   }
 
-  /** Takes an existing directory, for the data of the host, and {@code cluster} if the host shall begin one. */
+  /**
+   * Takes an existing directory, for the data of the host; {@code cluster} if the host shall begin one; and
+   * {@code profiles} for so many calls that the JVM learns which methods to compile.
+   */
   public static void main(String[] arguments) throws IOException {
     Path directory = Path.of(arguments[0]).toAbsolutePath();
+    int rounds = List.of(arguments).contains("profiles") ? ROUNDS_FOR_PROFILES : 1;
     ByteArrayOutputStream printed = new ByteArrayOutputStream() {
       @Override
       public void flush() {
         String text = toString(StandardCharsets.UTF_8);
         if (text.startsWith(READY) && text.endsWith("\n")) {
           reset();
-          call(directory, new JsonObject(text.substring(READY.length())).getString("bridge"));
+          new Thread(() -> call(directory, new JsonObject(text.substring(READY.length())), rounds)).start();
         }
       }
     };
@@ -55,13 +61,23 @@ final class Rehearsal {
     }
   }
 
-  private static void call(Path directory, String bridge) {
+  private static void call(Path directory, JsonObject addresses, int rounds) {
+    String bridge = addresses.getString("bridge");
+    try {
+      RehearsedCalls calls = new RehearsedCalls(KEY, rounds);
+      calls.overBridge(bridge);
+      calls.asPython(addresses.getString("python"));
+    } catch (Throwable failure) { // or the host would stay in the background
+      failure.printStackTrace();
+      System.exit(1);
+    }
     run(new PrintStream(OutputStream.nullOutputStream()), directory, List.of("call", "--at", bridge, "--create",
         "counter", "rehearsals", "add", "1"));
   }
 
   private static void run(PrintStream out, Path directory, List<String> command) {
-    Terminal terminal = new Terminal(InputStream.nullInputStream(), out, System.err, Map.of(), directory, false);
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), out, System.err, Map.of("HOLDFAST_AUTHKEY", KEY),
+        directory, false);
     HoldfastCommand.run(terminal, command.toArray(String[]::new)).onSuccess(System::exit);
   }
 }

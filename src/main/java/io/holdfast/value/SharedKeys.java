@@ -15,11 +15,13 @@ public final class SharedKeys {
   private final byte[] key;
   private final byte[] other; // null if there is none
   private final byte[] ofSeals; // null if that is the shared key
+  private final List<byte[]> admitting; // each connection needs them
 
   private SharedKeys(byte[] key, byte[] other, byte[] ofSeals) {
     this.key = key;
     this.other = other;
     this.ofSeals = ofSeals;
+    admitting = forms(key, other);
   }
 
   /** @throws IllegalArgumentException if the key is empty */
@@ -47,7 +49,7 @@ public final class SharedKeys {
 
   /** What a client may prove. The shared key comes first. */
   public List<byte[]> admitting() {
-    return forms(key, other);
+    return admitting;
   }
 
   /** The keys whose seals are genuine. The first makes the new ones. */

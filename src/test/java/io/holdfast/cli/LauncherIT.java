@@ -225,9 +225,13 @@ class LauncherIT {
 
   /** A java that also makes class archives, and takes note of it. */
   private void javaWithArchives() throws Exception {
-    java("17");
+    javaWithArchives("17");
+  }
+
+  private void javaWithArchives(String version) throws Exception {
+    java(version);
     tool("java", Files.readString(tools.resolve("java")) + "\nfor a in \"$@\"; do case $a in"
-        + " -XX:SharedArchiveFile=*.new/archive) echo made >\"${a#*=}\"; echo made >>\"" + directory
+        + " -XX:*=*.new/archive) echo made >\"${a#*=}\"; echo made >>\"" + directory
         + "/archives\" ;; esac; done");
     Files.createDirectories(root.resolve("target"));
     Files.writeString(root.resolve(JAR), "jar");
@@ -277,6 +281,22 @@ class LauncherIT {
       assertThat(archiveOf(runWithCache("serve", "--cluster-secret-file=s"))).isEqualTo(own);
       assertThat(archiveOf(runWithCache("serve", "--config", joined.toString()))).isEqualTo(own);
       assertThat(archiveOf(runWithCache("serve", "--config", alone.toString()))).isEqualTo(common);
+    }
+  }
+
+  @Test
+  void aHostOnJava25GetsAnAotCacheUnlessItsOptionsRuleThatOut() throws Exception {
+    javaWithArchives("25");
+    try (NewFiles files = new NewFiles(cache())) {
+      runWithCache("ls");
+      String common = files.await("\\d+-\\d+\\.jsa").toString();
+      assertThat(archiveOf(runWithCache("serve"))).as("meanwhile").isEqualTo(common);
+      String option = "-XX:AOTCache=" + files.await("aot\\d+-\\d+\\.jsa");
+      assertThat(runWithCache("serve").out()).contains(option).noneMatch(line -> line.contains(common));
+      for (String variable : List.of("HOLDFAST_JAVA_OPTS", "JAVA_TOOL_OPTIONS")) {
+        assertThat(start(root.resolve("holdfast"), Map.of("XDG_CACHE_HOME", cache().getParent().toString(), variable,
+            "-Xshare:auto"), "serve").ended().out()).contains("-XX:SharedArchiveFile=" + common).doesNotContain(option);
+      }
     }
   }
 
