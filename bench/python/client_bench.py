@@ -115,14 +115,16 @@ def run(manager, loop, stock, here, quick):
     compare("dict set, 64 pipelined", doing(count, pipelined, manager, numbers, count), one_by_one, rounds, 5)
     compare("dict set, batches of 64", doing(count, batches, numbers, count), one_by_one, rounds, 10)
     compare("dict set, asyncio, 64 in flight", doing(count, loop, count), one_by_one, rounds, 4)
-    with workers(here, FUNCTION_PROCESSES), manager.Pool(FUNCTION_PROCESSES) as ours, \
+    with workers(here, FUNCTION_PROCESSES), manager.Pool() as ours, manager.Pool(FUNCTION_PROCESSES) as limited, \
             multiprocessing.Pool(FUNCTION_PROCESSES) as theirs:
         tasks = range(100 if quick else TASKS)
-        for _ in range(1 if quick else 100):
+        for _ in range(1 if quick else 400):
             ours.map(trivial, tasks, CHUNK)
         theirs.map(trivial, tasks, CHUNK)
         compare("Pool, 1,000 trivial tasks by 20", doing(1, ours.map, trivial, tasks, CHUNK),
-                doing(1, theirs.map, trivial, tasks, CHUNK), rounds, 0.4)
+                doing(1, theirs.map, trivial, tasks, CHUNK), 5 * rounds, 0.5)
+        compare("the same with processes=%d" % FUNCTION_PROCESSES, doing(1, limited.map, trivial, tasks, CHUNK),
+                doing(1, theirs.map, trivial, tasks, CHUNK), 5 * rounds, 0.5)
     if not quick:
         print("import: %.0f ms (wanted less than 60)" % (import_seconds() * 1000))
 

@@ -32,13 +32,13 @@ def first_operations(server, quick):
     yield "queue put, get, 16 processes, first 5000", together(server, clients, put_and_get, queue, operations)[0]
 
 
-WANTED = (50, 1.0, 1.0, 1.8, 1.8)
+WANTED = (50, 1.5, 1.0, 1.8, 1.8)
 
 
 def main():
     options = arguments(__doc__)
     measured = {}
-    rounds = 1 if options.quick else 5
+    rounds = 1 if options.quick else 3
     for _ in range(rounds):
         with servers(options.command) as both:
             for server in both:

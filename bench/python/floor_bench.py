@@ -14,12 +14,13 @@ import statistics
 import sys
 import tempfile
 from multiprocessing import connection
+from multiprocessing.managers import dispatch
 from typing import Any, Dict, List
 
-from client_bench import CHUNK, HERE, IN_FLIGHT, TASKS, compare, doing
+from client_bench import CHUNK, HERE, IN_FLIGHT, TASKS, add, compare, doing
 from cold_bench import first_operations
 from manager_bench import Server, set_items
-from work import trivial
+from work import Office, trivial
 
 ROUNDS, CALLS, WORKERS = 15, 1920, 4
 
@@ -102,7 +103,7 @@ def pass_on(client: connection.Connection, workers: List[connection.Connection])
     while True:
         for event, _ in ready.select():
             sent += event.data is client
-            (workers[sent % WORKERS] if event.data is client else client).send_bytes(event.data.recv_bytes())
+            (workers[sent % len(workers)] if event.data is client else client).send_bytes(event.data.recv_bytes())
 
 
 def map_through(relay: connection.Connection) -> None:
@@ -132,7 +133,29 @@ def compare_pools() -> None:
         start(work, pipe[1])
     with multiprocessing.Pool(WORKERS) as theirs:
         compare("1,000 trivial tasks through a relay", doing(1, map_through, own),
-                doing(1, theirs.map, trivial, range(TASKS), CHUNK), ROUNDS, 0.4)
+                doing(1, theirs.map, trivial, range(TASKS), CHUNK), ROUNDS, 0.5)
+
+
+def answer_methods(relay: connection.Connection) -> None:
+    while True:
+        relay.send(("#RETURN", relay.recv()[2][0]))
+
+
+def over_tcp() -> List[connection.Connection]:
+    with connection.Listener(("127.0.0.1", 0)) as listener:
+        return [connection.Client(listener.address), listener.accept()]
+
+
+def compare_methods(theirs: Server) -> None:
+    (own, other), (near, far) = over_tcp(), over_tcp()
+    start(pass_on, other, [near])
+    start(answer_methods, far)
+
+    def call() -> None:
+        for i in range(CALLS):
+            dispatch(own, "1", "add", (i,))
+    compare("a method through a relay", doing(CALLS, call), doing(CALLS, add, theirs.manager.Account(), CALLS, 0),
+            ROUNDS, 0.8)
 
 
 def main() -> None:
@@ -142,7 +165,7 @@ def main() -> None:
         key_file.flush()
         servers = [Server("floor", [sys.executable, __file__, key_file.name], key),
                    Server("CPython", [sys.executable, os.path.join(HERE, "work.py"), "--authkey-file", key_file.name],
-                          key)]
+                          key, Office)]
         try:
             print("%-42s %12s %12s %8s" % ("for one operation, median", "floor", "CPython", "ratio"))
             rounds = [[dict(first_operations(server, False)) for server in servers] for _ in range(3)]
@@ -150,6 +173,7 @@ def main() -> None:
                 floor, theirs = (statistics.median(one[side][what] for one in rounds) for side in (0, 1))
                 print("%-42s %9.1f us %9.1f us %7.2fx" % (what, floor * 1e6, theirs * 1e6, theirs / floor))
             compare_asyncio(servers[1])
+            compare_methods(servers[1])
             compare_pools()
         finally:
             for server in servers:

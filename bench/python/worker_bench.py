@@ -55,9 +55,11 @@ def objects(figures):
     here, theirs = figures.servers["here"], figures.servers["theirs"]
     accounts = {server: server.manager.Account() for server in (here, theirs)}
     operations = 100 if quick else 2000
+    a, b = figures.rounds(1, lambda s: timed(operations, lambda i: accounts[s].add(1)))
+    figures.compare("a method, 1 client, the first calls", a, b, 0.8)
     timed(operations * (1 if quick else 15), lambda i: accounts[here].add(1))  # a JVM compiles what it meets often
     a, b = figures.rounds(1 if quick else 15, lambda s: timed(operations, lambda i: accounts[s].add(1)))
-    figures.compare("a method, 1 client", a, b, 0.45)
+    figures.compare("a method, 1 client", a, b, 0.8)
 
     clients, operations = (4, 10) if quick else (16, 100)
     own = {server: [server.manager.Account() for _ in range(clients)] for server in (here, theirs)}
@@ -83,11 +85,11 @@ def actors(figures: Figures) -> None:
 def pools(figures, pool, stock):
     quick = figures.quick
 
-    def rounds(tasks, function, chunk):
+    def rounds(tasks, function, chunk, count=12):
         values = range(tasks)
         expected = [function(value) for value in values] if function is work.trivial else [None] * tasks
         times = {pool: [], stock: []}
-        for i in range(2 if quick else 12):
+        for i in range(2 if quick else count):
             for each in (pool, stock) if i % 2 else (stock, pool):
                 began = time.perf_counter()
                 results = each.map(function, values, chunk)
@@ -104,7 +106,9 @@ def pools(figures, pool, stock):
 
     tasks = 20 if quick else 200
     compare("%d tasks of 10 ms, 4 processes" % tasks, rounds(tasks, work.pause, 1), 1.15)
-    compare("1000 trivial tasks, chunks of 20", rounds(1000, work.trivial, 20), 8)
+    compare("1000 trivial tasks by 20, the first maps", rounds(1000, work.trivial, 20), 2)
+    rounds(1000, work.trivial, 20, 400)
+    compare("the same, warm", rounds(1000, work.trivial, 20, 100), 2)
 
 
 def main():

@@ -64,7 +64,7 @@ public final class ThreeHosts {
       SharedCounter other = cluster.connect(vertx, cluster.others().get(0)).counter(COUNTER);
       SharedCounter single = SharedObjects.connect(vertx, BridgeAddress.of(aloneAt, HostProcess.KEY))
           .toCompletionStage().toCompletableFuture().get().counter(COUNTER);
-      rate(other::add, 1, 3 * millis * rounds); // four compilers share the processors
+      rate(other::add, 1, 6 * millis * rounds); // four compilers share the processors
       compare("add, 1 in flight: another host / the owner", other::add, owner::add, 1, rounds, millis);
       compare("get, 1 in flight: another host / the owner", other::get, owner::get, 1, rounds, millis);
       compare("add, 1 in flight: the owner / a host alone", owner::add, single::add, 1, rounds, millis);

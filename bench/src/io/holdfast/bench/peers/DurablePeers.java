@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class DurablePeers {
   /** A server runs for days: a JVM of the first ten seconds compiles as much as it serves. */
-  private static final int MOST_WARM_UP = 10;
+  private static final int MOST_WARM_UP = 20;
 
   private DurablePeers() {
   }
@@ -32,7 +32,7 @@ public final class DurablePeers {
       Peers.addUnlessMissing(contestants, Contestant.durableRedis(directory.resolve("redis")), "Redis",
           "redis-server");
       int rounds = Integer.parseInt(arguments[0]);
-      new Peers(Math.min(rounds, MOST_WARM_UP), rounds, Long.parseLong(arguments[1]), contestants).run(
+      new Peers(Math.min(3 * rounds, MOST_WARM_UP), rounds, Long.parseLong(arguments[1]), contestants).run(
           List.of(System.getProperty("bench.work", "counter:64x1,counter:1x64,counter:64x16").split(",")));
     } finally {
       for (Contestant contestant : contestants) {

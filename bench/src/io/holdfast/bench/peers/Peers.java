@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -24,8 +26,9 @@ public final class Peers {
   private final int rounds;
   private final long millis;
   private final List<Contestant> contestants;
+  private final Set<Work> warm = EnumSet.noneOf(Work.class);
 
-  /** @param warmUp so many rounds before those that count */
+  /** @param warmUp so many rounds of each work before those that count */
   Peers(int warmUp, int rounds, long millis, List<Contestant> contestants) {
     this.warmUp = warmUp;
     this.rounds = rounds;
@@ -46,7 +49,7 @@ public final class Peers {
       addUnlessMissing(contestants, Contestant.redis(directory), "Redis", "redis-server");
       contestants.add(Contestant.stock());
       addUnlessMissing(contestants, Contestant.python(Path.of(arguments[2])), "CPython's manager", "python3");
-      new Peers(1, rounds, millis, contestants).run(wanted);
+      new Peers(2 * rounds, rounds, millis, contestants).run(wanted);
     } finally {
       for (Contestant contestant : contestants) {
         contestant.close();
@@ -82,7 +85,7 @@ public final class Peers {
   private void measure(Work work, int connections, int inFlight) throws Exception {
     List<Contestant> able = contestants.stream().filter(contestant -> contestant.does(work)).toList();
     Round.Result[][] results = new Round.Result[able.size()][rounds];
-    for (int round = -warmUp; round < rounds; round++) {
+    for (int round = warm.add(work) ? -warmUp : -Math.min(3, warmUp); round < rounds; round++) {
       for (int i = 0; i < able.size(); i++) {
         Round.Result result = new Round(able.get(i), work, connections, inFlight).run(millis);
         if (round >= 0) {
