@@ -203,14 +203,12 @@ class Connection:
         try:
             if stream.held:
                 data, stream.held = stream.held + data, b""
-            sent = stream.send(data)
+            try:
+                sent = stream.send(data)
+            except BlockingIOError:
+                sent = 0
             while sent < len(data):
                 sent += self._send_slowly(stream, memoryview(data)[sent:])  # no copies of a long frame
-            whole = True
-        except BlockingIOError:
-            sent = 0
-            while sent < len(data):
-                sent += self._send_slowly(stream, memoryview(data)[sent:])
             whole = True
         except OSError:
             pass

@@ -44,3 +44,7 @@ class MapTest(unittest.TestCase):
     def test_the_last_task_cannot_be_sent(self) -> None:
         with self.assertRaisesRegex(TypeError, "pickle"):
             self.mapped(10, abs, [1, 2, threading.Lock()])
+
+    def test_the_connection_is_full_and_then_breaks(self) -> None:
+        self.manager._line.stream.send = mock.Mock(side_effect=[BlockingIOError] + [BrokenPipeError] * 9)
+        self.assertEqual([1, 2, 3], self.mapped(10, abs, [1, 2, 3]))
