@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -21,8 +22,11 @@ final class LogDirectory {
   private static List<Path> files(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.sorted(Comparator.reverseOrder()).toList();
-    } catch (UncheckedIOException deletedMeanwhile) {
-      throw deletedMeanwhile.getCause();
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof NoSuchFileException) {
+        return files(directory); // a journal that runs renames and deletes its files
+      }
+      throw e.getCause();
     }
   }
 
