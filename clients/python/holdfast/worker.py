@@ -652,23 +652,13 @@ def all_are_busy(host):
         return False  # the host is away
 
 
-class OneCall(threading.local):
-    """Stands for the server's stop event, and lets each thread leave when it has answered its call. At the end of a
-    connection it would leave by two exceptions, which take longer than a short method."""
-
-    line = None
-
-    def is_set(self) -> bool:
-        return self.line.task is None
-
-
 class Server(managers.Server):
     """CPython's manager server, without a port of its own."""
 
     def __init__(self, registry, authkey):
         self.registry, self.authkey, self.address = registry, process.AuthenticationString(authkey), None
         self.id_to_obj, self.id_to_refcount, self.id_to_local_proxy_obj = {"0": (None, ())}, {}, {}
-        self.mutex, self.stop_event = threading.Lock(), OneCall()
+        self.mutex, self.stop_event = threading.Lock(), threading.Event()
 
 
 def own_id(ident):
@@ -693,6 +683,8 @@ class Line:
         self.taker, self.task, self.of_pool = taker, task, of_pool
 
     def recv(self):
+        if self.task is None:
+            raise EOFError  # the server leaves, and keeps nothing of the call alive
         # what is raised here, the server reports to the caller
         args, named = opened(self.task, passed_on if self.of_pool else pickle.loads)
         if self.of_pool and self.task["method"].endswith("_async"):
@@ -839,11 +831,9 @@ class Objects(Worker):
                 self.left(taker.thread)
 
     def call(self, taker, task):
-        server = self.server
-        line = Line(taker, task, isinstance(server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
-        server.stop_event.line = line
+        line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
         try:
-            server.serve_client(line)
+            self.server.serve_client(line)
         except SystemExit as error:
             if line.task:
                 line.send(("#ERROR", error))  # the method has called sys.exit()
