@@ -107,11 +107,12 @@ def groups(client):
         assert tasks.map(hosted.die_once, [tempfile.mktemp()] * 5, 1) == ["the second attempt"] * 5
         tasks.close()
         tasks.join()
-    none = pickle.dumps(None)
+    none, long = pickle.dumps(None), pickle.dumps((len, (bytes(16_384),), {}))
     with connection.Client(client.address, authkey=current_process().authkey) as line:
         dispatch(line, None, "accept_connection", ("MainProcess",))
-        assert "at most 1000" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([none] * 1001,)))
+        assert "at most 128" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([none] * 129,)))
         assert "the pickle of" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([none],)))
+        assert "at most 16384" in str(raises(TypeError, dispatch, line, "workers", "run_all", ([long],)))
         raises(RemoteError, dispatch, line, "workers", "run_all", ([b"garbage"],))
         assert dispatch(line, "workers", "run_all", ([],)) == []
 

@@ -22,7 +22,9 @@ import java.util.Map;
  * it could not open the arguments or pickle the result.
  */
 final class WorkerAdapters {
-  private static final int MOST_TASKS = 1_000; // of one run_all
+  // Of one run_all. The limits for pickles hold for each task, so only these keep them from adding up.
+  private static final int MOST_TASKS = 128;
+  private static final int LONGEST_TASK = 16_384;
   private static final Value PICKLE = Value.of("pickle");
   private static final Value PROBLEM = Value.of("problem");
   private static final Value RESULT = Value.of("result");
@@ -61,7 +63,7 @@ final class WorkerAdapters {
   /** One {@code run} for each pickle. When all have ended, answers with their results, or the first one's failure. */
   private static Future<Reply> runAll(Invocation call) {
     if (!(call.argument(0) instanceof ListValue tasks) || tasks.items().size() > MOST_TASKS) {
-      throw Raised.typeError("run_all takes a list of at most " + MOST_TASKS + " tasks");
+      throw Raised.typeError("run_all takes a list of at most " + MOST_TASKS + " tasks; send more in several calls");
     }
     Contents contents = call.setup().contents();
     return call.sideBySide("run", tasks.items().stream().map(task -> argumentsOfRun(task, contents)).toList())
@@ -69,12 +71,13 @@ final class WorkerAdapters {
   }
 
   private static Arguments argumentsOfRun(Value task, Contents contents) {
-    if (task instanceof BytesValue pickle && contents.opened(contents.read(pickle.value())) instanceof TupleValue tuple
-        && tuple.items().size() == 3) {
+    if (task instanceof BytesValue pickle && pickle.value().length <= LONGEST_TASK
+        && contents.opened(contents.read(pickle.value())) instanceof TupleValue tuple && tuple.items().size() == 3) {
       List<Value> parts = tuple.items();
       return Arguments.positional(parts.get(0), contents.opened(parts.get(1)), contents.opened(parts.get(2)));
     }
-    throw Raised.typeError("a task of run_all is the pickle of (code, args, named)");
+    throw Raised.typeError("a task of run_all is the pickle of (code, args, named), of at most " + LONGEST_TASK
+        + " bytes; call run for a longer one");
   }
 
   private static Future<Reply> take(Invocation call) {
