@@ -33,6 +33,8 @@ public final class Pager {
   private static final long LARGEST_PAGE = 1 << 20;
   /** What one call may bring into the heap. */
   private static final long MOST_WANTED_BYTES = HEAP_BYTES / 4;
+  private static final String HEAP_ADVICE = "None is lost. Try again, drop objects, or give the host a larger heap "
+      + "(-Xmx).";
   private static final Future<Void> DONE = Future.succeededFuture();
 
   /** A replay cannot go on. That is a fault of this host's disk, and not of the object. */
@@ -213,7 +215,8 @@ public final class Pager {
       try {
         task.run();
       } catch (IOException | RuntimeException | Error e) {
-        String why = "Items of '" + live.name + "' " + failure + " disk (" + e + "). " + advice;
+        String why = "Items of '" + live.name + "' " + failure + " disk (" + e + "). "
+            + (e instanceof OutOfMemoryError ? HEAP_ADVICE : advice);
         if (isNews && !pages.isEmpty()) {
           report(serves, why);
         }

@@ -4,6 +4,10 @@ import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -28,6 +32,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ScratchDirectory.class);
   private static final long IDLE_SECONDS = 10;
   private static final String FACTS = "facts";
+  /** Files are streamed: they are used when the heap is short, which may have no room for one more copy. */
+  private static final int BUFFER_BYTES = 32 << 10;
 
   private final Path directory;
   private final long spillBytes;
@@ -106,23 +112,35 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   public synchronized FactFile write(List<byte[]> facts) throws IOException {
     int size = Math.toIntExact(facts.stream().mapToLong(fact -> Integer.BYTES + (long) fact.length).sum());
     takeRoom(size);
-    ByteBuffer content = ByteBuffer.allocate(size);
-    facts.forEach(fact -> content.putInt(fact.length).put(fact));
-    Written file = new Written(newNumber(), size, checksum(content.array()));
+    Written file = new Written(newNumber(), size, checksum(facts));
     factBytes.addAndGet(size);
-    try {
-      Files.write(path(FACTS, file.number), content.array());
-    } catch (IOException e) {
+    try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(
+        Files.newOutputStream(path(FACTS, file.number)), BUFFER_BYTES))) {
+      for (byte[] fact : facts) {
+        out.writeInt(fact.length);
+        out.write(fact);
+      }
+    } catch (IOException | OutOfMemoryError e) {
       file.deleteNow();
       throw e;
     }
     return file;
   }
 
-  private static long checksum(byte[] bytes) {
+  private static long checksum(List<byte[]> facts) {
     CRC32C sum = new CRC32C();
-    sum.update(bytes);
+    ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+    for (byte[] fact : facts) {
+      sum.update(length.putInt(0, fact.length).array());
+      sum.update(fact);
+    }
     return sum.getValue();
+  }
+
+  private static void requireIntact(Path file, boolean isIntact) throws IOException {
+    if (!isIntact) {
+      throw new IOException(file + " is damaged");
+    }
   }
 
   /** Deletes no file of facts until the result has run. */
@@ -164,16 +182,20 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     @Override
     public List<byte[]> read() throws IOException {
       Path file = path(FACTS, number);
-      byte[] bytes = Files.size(file) == size ? Files.readAllBytes(file) : null;
-      if (bytes == null || checksum(bytes) != sum) {
-        throw new IOException(file + " is damaged");
-      }
+      requireIntact(file, Files.size(file) == size);
       List<byte[]> facts = new ArrayList<>();
-      for (ByteBuffer content = ByteBuffer.wrap(bytes); content.hasRemaining();) {
-        byte[] fact = new byte[content.getInt()];
-        content.get(fact);
-        facts.add(fact);
+      try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file),
+          BUFFER_BYTES))) {
+        for (int left = size; left >= Integer.BYTES;) {
+          int length = in.readInt();
+          requireIntact(file, length >= 0 && length <= left - Integer.BYTES);
+          byte[] fact = new byte[length];
+          in.readFully(fact);
+          facts.add(fact);
+          left -= Integer.BYTES + length;
+        }
       }
+      requireIntact(file, checksum(facts) == sum);
       return facts;
     }
 

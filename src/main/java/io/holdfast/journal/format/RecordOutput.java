@@ -12,6 +12,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class RecordOutput {
+  /** Room for what follows a long value. Its closing quote alone would double the buffer. */
+  private static final int SPARE = 256;
+
   private byte[] bytes;
   private int length;
 
@@ -21,7 +24,8 @@ public final class RecordOutput {
 
   private void reserve(int more) {
     if (bytes.length - length < more) {
-      bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(length, more), (int) Math.min(2L * bytes.length, 1 << 30)));
+      int doubled = (int) Math.min(2L * bytes.length, 1 << 30);
+      bytes = Arrays.copyOf(bytes, more <= doubled - length ? doubled : Math.toIntExact((long) length + more + SPARE));
     }
   }
 
@@ -90,9 +94,13 @@ public final class RecordOutput {
       bytes[before] = (byte) count;
       return this;
     }
-    byte[] written = Arrays.copyOfRange(bytes, before + 1, length);
+    int width = (Integer.SIZE - Integer.numberOfLeadingZeros(count) + 6) / 7;
+    reserve(width - 1);
+    System.arraycopy(bytes, before + 1, bytes, before + width, count);
     length = before;
-    return bytes(written);
+    number(count);
+    length += count;
+    return this;
   }
 
   /**

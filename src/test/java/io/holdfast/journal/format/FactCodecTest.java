@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fact is written without making values of it first, and to the same bytes. */
 class FactCodecTest {
@@ -42,6 +43,18 @@ class FactCodecTest {
       value = Value.list(value);
     }
     return value;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 14, 21})
+  void aLengthTakesAsManyBytesAsItNeeds(int bits) {
+    for (int length = (1 << bits) - 1; length <= 1 << bits; length++) {
+      Value text = Value.of("x".repeat(length - 2)); // without its quotes
+      for (int room : new int[] {0, length + 2}) {
+        assertThat(new RecordOutput(room).octet(9).value(text).octet(8).toBytes())
+            .isEqualTo(new RecordOutput(4).octet(9).bytes(ValueJson.toBytes(text)).octet(8).toBytes());
+      }
+    }
   }
 
   @ParameterizedTest
