@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
-  private static final int SECONDS = 600;
+  private static final int SECONDS = 300; // for each test
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {

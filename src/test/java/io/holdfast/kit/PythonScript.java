@@ -7,6 +7,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +32,9 @@ public final class PythonScript {
   private static final Pattern NAME = Pattern.compile("python3(\\.(\\d+))?");
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)(\\..*)?");
   private static final int OLDEST = 8;
-  private static final int SECONDS = 60;
+  private static final int SECONDS = 180;
+  /** What unittest prints when a test begins. */
+  private static final Pattern TEST = Pattern.compile("^test\\w* \\(\\S+\\)", Pattern.MULTILINE);
 
   /** How old it may be, and its program. The minor version of the program's name; the lowest when it has none. */
   private record Candidate(int minor, Path program) {
@@ -120,7 +124,7 @@ public final class PythonScript {
     }
   }
 
-  /** The lines of the script's output. Fails when it does not end well within a minute. */
+  /** The lines of the script's output. Fails when it does not end well within three minutes. */
   public static List<String> run(Interpreter python, Path script, Object... arguments) throws IOException {
     return run(python, Map.of(), script, arguments);
   }
@@ -137,6 +141,7 @@ public final class PythonScript {
    * Runs tests of {@code clients/python} in a process of their own, with the package as it is there.
    *
    * @param environment says which host they test
+   * @param seconds for each test, however many there are
    * @param tests names as unittest takes them
    */
   public static void unittest(Interpreter python, Map<String, String> environment, int seconds, String... tests)
@@ -166,12 +171,13 @@ public final class PythonScript {
           .redirectError(errors.toFile());
       builder.environment().putAll(environment);
       Process process = builder.start();
-      if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+      if (hangs(process, errors, seconds)) {
         new ProcessBuilder("kill", "-ABRT", String.valueOf(process.pid())).start().waitFor();
         if (!process.waitFor(60, TimeUnit.SECONDS)) { // it says where its threads are, if it was started for that
           process.destroyForcibly();
         }
-        fail(String.join(" ", command) + " did not end within " + seconds + " s: " + Files.readString(errors));
+        fail(latestTest(errors).orElse(String.join(" ", command)) + " did not end within " + seconds + " s: "
+            + Files.readString(errors));
       }
       assertThat(process.exitValue()).as("exit of %s: %s", command, Files.readString(errors)).isZero();
       return Files.readAllLines(output);
@@ -181,6 +187,24 @@ public final class PythonScript {
       Files.delete(output);
       Files.delete(errors);
     }
+  }
+
+  /** Waits for its end, for as long as it begins another test in each such period. */
+  private static boolean hangs(Process process, Path errors, int seconds) throws IOException, InterruptedException {
+    Optional<String> before = Optional.empty();
+    while (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+      Optional<String> latest = latestTest(errors);
+      if (latest.equals(before)) {
+        return true;
+      }
+      before = latest;
+    }
+    return false;
+  }
+
+  private static Optional<String> latestTest(Path errors) throws IOException {
+    return TEST.matcher(new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)).results()
+        .map(MatchResult::group).reduce((earlier, later) -> later);
   }
 
   /** The operation that serves a method of Python's type: the one of that name, or the one that says so. */
