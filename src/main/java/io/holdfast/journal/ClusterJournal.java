@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -63,6 +64,8 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final LogRepair repair;
   private final ClusterJournal first; // the log of partition 0; null if this is it
   private final PartitionJournals partitions;
+  /** The commit index when this voter first had all entries. Under load, its replay may never reach the latest. */
+  private final AtomicLong replayGoal = new AtomicLong(Long.MAX_VALUE);
   private volatile JournalFile file;
   private volatile long bytes;
   private Future<Void> closed; // guarded by this; null until somebody closes it
@@ -353,7 +356,11 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   public boolean isCurrent() {
     List<Voter> voters = voters();
     long owner = voters.stream().filter(Voter::owns).mapToLong(Voter::index).max().orElse(Long.MAX_VALUE);
-    return voters.stream().anyMatch(voter -> voter.id().equals(id()) && voter.index() >= owner);
+    if (owner < 0 || voters.stream().noneMatch(voter -> voter.id().equals(id()) && voter.index() >= owner)) {
+      return false;
+    }
+    long goal = replayGoal.accumulateAndGet(owner, Math::min);
+    return server.info().filter(info -> info.getLastAppliedIndex() >= goal).isPresent();
   }
 
   @Override

@@ -219,6 +219,28 @@ class ClusterJournalTest {
   }
 
   @Test
+  void aVoterIsCurrentWhenItHasReplayedWhatItMissedThoughWritesGoOn() throws Exception {
+    start(3);
+    Voter slow = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    synchronized (slow.replica) { // it stores entries, and replays none
+      sayUntilCommittedAt(slow);
+      assertThat(slow.journal.isCurrent()).isFalse();
+    }
+    say(1); // by its replay, Ratis has counted the entries before it
+    awaitCopy(slow);
+    synchronized (slow.replica) {
+      sayUntilCommittedAt(slow);
+      assertThat(slow.journal.isCurrent()).isTrue();
+    }
+  }
+
+  private void sayUntilCommittedAt(Voter follower) {
+    say(3);
+    long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();
+    await("the commit", () -> follower.journal.voters().stream().allMatch(voter -> voter.index() >= last));
+  }
+
+  @Test
   void aVoterSaysThatItsPortIsTakenOrDoesNotExist() throws Exception {
     start(1);
     int taken = owner().journal.port();

@@ -83,7 +83,7 @@ public interface ReplicatedLog extends Journal {
   /** Whether this host votes, or did so once. */
   boolean hasVoted();
 
-  /** Whether this host has replayed everything that the leader had stored a moment ago. */
+  /** For a start: whether this host has all committed entries, and has replayed those that it had missed. */
   boolean isCurrent();
 
   /** Why this host cannot keep a copy of the objects now; empty if it can. */
