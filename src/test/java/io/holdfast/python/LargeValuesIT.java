@@ -35,6 +35,8 @@ class LargeValuesIT {
   private static final int SIZE = 2_000_000;
   private static final int CLIENTS = 2; // at each entrance
   private static final int REFUSALS = 3; // then a client takes the heap for full
+  /** The named queue of the bridge's clients goes to disk, so they may never be refused. */
+  private static final int MOST_OVER_BRIDGE = 25;
   private static final long DEADLINE_S = 60;
 
   /** One end of a queue. */
@@ -192,7 +194,8 @@ class LargeValuesIT {
 
   private static void fill(Client client, int number, Queue<String> taken, Queue<String> refusals) throws Exception {
     int refused = 0;
-    for (int i = 0; refused < REFUSALS; i++) {
+    int most = client instanceof BridgeClient ? MOST_OVER_BRIDGE : Integer.MAX_VALUE;
+    for (int i = 0; refused < REFUSALS && i < most; i++) {
       String tag = number + "-" + i;
       String refusal = client.put(tag);
       if (refusal == null) {
