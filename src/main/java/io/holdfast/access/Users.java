@@ -1,15 +1,16 @@
 package io.holdfast.access;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.security.auth.x500.X500Principal;
 
 /** The users of a host while it runs. Thread-safe. */
 public final class Users {
-  private final Map<String, User> users = new ConcurrentHashMap<>();
+  private final Map<String, User> users = new HashMap<>(); // guarded by this, so that nobody sees half a change
   private final Refusals refusals = new Refusals();
   private final byte[] nobodysKey = new byte[UserKey.MOST];
 
@@ -23,21 +24,29 @@ public final class Users {
    * Replaces all users. New permissions apply to the next call. Connections end if their user was removed or has
    * another key or certificate.
    */
-  public synchronized void replace(UsersFile file) {
+  public void replace(UsersFile file) {
+    // Connections end last: a client may come back at once with its new key.
+    exchange(file).forEach(User::revoke);
+  }
+
+  /** @return the users whose connections must end */
+  private synchronized List<User> exchange(UsersFile file) {
+    List<User> removed = new ArrayList<>();
     for (User user : List.copyOf(users.values())) {
       UserEntry now = file.users().get(user.entry().name());
       if (now != null && now.sameCredentials(user.entry())) {
         user.update(now);
       } else {
         users.remove(user.entry().name());
-        user.revoke();
+        removed.add(user);
       }
     }
     file.users().forEach((name, entry) -> users.computeIfAbsent(name, added -> new User(entry)));
+    return removed;
   }
 
   /** The number of users. */
-  public int size() {
+  public synchronized int size() {
     return users.size();
   }
 
@@ -47,7 +56,7 @@ public final class Users {
   }
 
   /** Begins the authentication of somebody who claims this name. The steps are the same if no such user exists. */
-  public UserClaim claim(String name) {
+  public synchronized UserClaim claim(String name) {
     User user = users.get(name);
     return new UserClaim(user, user == null ? nobodysKey : user.entry().key().bytes());
   }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -98,6 +99,19 @@ class UsersReloadTest {
     eventually("ana being told", () -> anaRevoked.get() == 1);
     assertThat(withOldKey.proved(Optional.empty(), "here", () -> { })).isEmpty();
     assertThat(users.claim("ana").key()).isEqualTo("another-key-of-ana".getBytes());
+  }
+
+  @Test
+  void theWholeFileIsInForceWhenAConnectionEnds() throws Exception {
+    CompletableFuture<List<Users.UserClaim>> claims = new CompletableFuture<>();
+    users.claim("ana").proved(Optional.empty(), "here",
+        () -> claims.complete(List.of(users.claim("ana"), users.claim("bob"))));
+    UserKey newKey = new UserKey("another-key-of-ana");
+
+    UsersFile.EMPTY.with(UserEntry.of("ana", newKey, Optional.empty())).with(bob).write(file);
+
+    assertThat(claims.get(60, TimeUnit.SECONDS)).extracting(Users.UserClaim::key)
+        .containsExactly(newKey.bytes(), bob.key().bytes());
   }
 
   @Test
