@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,12 +140,12 @@ class LargeValuesIT {
 
       Queue<String> taken = new ConcurrentLinkedQueue<>();
       Queue<String> refusals = new ConcurrentLinkedQueue<>();
-      together(threads, clients, client -> fill(client, clients.indexOf(client), taken, refusals));
+      together(host, threads, clients, client -> fill(client, clients.indexOf(client), taken, refusals));
       assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).contains("memory"));
       assertThat(taken).as("so many were taken in that the heap was nearly full").hasSizeGreaterThan(10);
 
       Queue<String> found = new ConcurrentLinkedQueue<>();
-      together(threads, clients, client -> drain(client, found));
+      together(host, threads, clients, client -> drain(client, found));
       assertThat(found).containsExactlyInAnyOrderElementsOf(taken);
       assertThat(host.endsWithin(0)).as("the host has ended").isFalse();
       for (Client client : clients) {
@@ -178,7 +179,8 @@ class LargeValuesIT {
     void play(Client client) throws Exception;
   }
 
-  private static void together(ExecutorService threads, List<Client> clients, Part part) throws Exception {
+  private static void together(HoldfastProcess host, ExecutorService threads, List<Client> clients, Part part)
+      throws Exception {
     List<Future<?>> parts = new ArrayList<>();
     for (Client client : clients) {
       Callable<Void> play = () -> {
@@ -188,7 +190,13 @@ class LargeValuesIT {
       parts.add(threads.submit(play));
     }
     for (Future<?> one : parts) {
-      one.get(DEADLINE_S, TimeUnit.SECONDS);
+      try {
+        one.get(DEADLINE_S, TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        host.signal("QUIT"); // the JVM prints its threads and its heap
+        host.awaitLine("Heap");
+        throw new AssertionError(clients.get(parts.indexOf(one)) + " did not finish; " + host.kill().ended(), e);
+      }
     }
   }
 
