@@ -252,7 +252,7 @@ final class Server {
             ? new UsageException(settings.source(Setting.CLUSTER_CONFIG) + ": " + failure.getMessage())
             : UsageException.unusable(settings.source(Setting.CLUSTER), settings.text(Setting.CLUSTER),
             "cannot join the cluster (" + failure.getMessage()
-                + "); give an address of this machine and a free port")));
+                + "); give an address of this machine and a free port, and check that the other hosts answer")));
   }
 
   private HostOptions hostOptions() {

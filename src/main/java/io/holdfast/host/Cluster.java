@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.OperationTimeoutException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.host.hazelcast.ClusterConfig;
@@ -117,13 +118,21 @@ public final class Cluster {
         : vertx.close().transform(left -> Future.failedFuture(new Denied(refusal.get())));
   }
 
-  /** Members refuse a new one while the halves of a cluster that was cut in two come together again. */
+  /**
+   * Members refuse a new one while the halves of a cluster that was cut in two come together again. And Hazelcast does
+   * not repeat a call that was lost with its connection. Another attempt helps in both cases.
+   */
   private static Future<Vertx> join(Config config, VertxOptions options, Runnable choosePort, int attempts) {
     return Vertx.builder().with(options)
         .withClusterManager(new NodeDiscovery(config, NodeDiscovery.MOST_NODES, choosePort)).buildClustered()
         .recover(failure -> {
-          if (attempts == 1 || !NOT_NOW.equals(failure.getMessage())) {
+          boolean isUnanswered = failure instanceof OperationTimeoutException;
+          if (attempts == 1 || !isUnanswered && !NOT_NOW.equals(failure.getMessage())) {
             return Future.failedFuture(failure);
+          }
+          if (isUnanswered) {
+            log.warn("this node joins the cluster again: {}; if that repeats, check the network and the load of the "
+                + "other hosts", failure.getMessage());
           }
           Promise<Vertx> joined = Promise.promise();
           CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(() ->

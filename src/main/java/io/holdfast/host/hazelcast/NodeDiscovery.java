@@ -1,7 +1,9 @@
 package io.holdfast.host.hazelcast;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.OperationTimeoutException;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.link.BusTransport;
 import io.vertx.core.Completable;
@@ -44,6 +46,9 @@ public final class NodeDiscovery extends HazelcastClusterManager {
   private static final long LONGEST_WRITE_MS = 5_000;
   private static final long LONGEST_ABSENCE_MS = 2 * LONGEST_WRITE_MS;
   private static final long LONGEST_LEAVE_MS = 5_000;
+  /** Twice the time after which a silent member is dropped, which lets a join go on by itself. */
+  private static final long LONGEST_JOIN_S = 20;
+  private static final long WATCH_EVERY_MS = 1_000;
   private static final Logger log = LoggerFactory.getLogger(NodeDiscovery.class);
 
   private final int mostNodes;
@@ -77,10 +82,35 @@ public final class NodeDiscovery extends HazelcastClusterManager {
 
   @Override
   public void join(Completable<Void> promise) {
-    Future.<Void>future(super::join).compose(member -> vertx.<Void>executeBlocking(() -> {
+    withDeadline(Future.future(super::join)).recover(this::abandon).compose(done -> vertx.<Void>executeBlocking(() -> {
       joined.run();
       return null;
     })).onComplete(promise);
+  }
+
+  /**
+   * A new member registers its listeners at all others. If such a call is lost with its connection, Hazelcast waits for
+   * two minutes. The deadline begins when the member has started, because the search for others may take long.
+   */
+  private Future<Void> withDeadline(Future<Void> joining) {
+    Promise<Void> result = Promise.promise();
+    long watch = vertx.setPeriodic(WATCH_EVERY_MS, timer -> {
+      if (getHazelcastInstance() != null) {
+        vertx.cancelTimer(timer);
+        joining.otherwiseEmpty().timeout(LONGEST_JOIN_S, TimeUnit.SECONDS).onFailure(late -> result.tryFail(
+            new OperationTimeoutException("another member has not answered for " + LONGEST_JOIN_S + " s")));
+      }
+    });
+    joining.andThen(done -> vertx.cancelTimer(watch)).onSuccess(result::tryComplete).onFailure(result::tryFail);
+    return result.future();
+  }
+
+  /** Vert.x does not stop the member of a join that has failed half way. It would keep its port, and stay a member. */
+  private Future<Void> abandon(Throwable failure) {
+    return vertx.executeBlocking(() -> {
+      Optional.ofNullable(getHazelcastInstance()).ifPresent(HazelcastInstance::shutdown);
+      return null;
+    }, false).transform(ended -> Future.failedFuture(failure)); // not in order: the join may still block
   }
 
   /**

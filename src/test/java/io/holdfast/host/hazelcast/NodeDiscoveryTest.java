@@ -4,8 +4,12 @@ import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.cluster.MembershipAdapter;
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.spi.impl.operationservice.AbstractLocalOperation;
+import com.hazelcast.spi.impl.operationservice.OperationService;
 import com.hazelcast.spi.impl.operationservice.PartitionTaskFactory;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
@@ -170,6 +174,45 @@ class NodeDiscoveryTest {
       write(link(other), "without an entry");
       return received.contains("without an entry");
     });
+  }
+
+  @Test
+  void aNodeJoinsAgainIfAMemberDoesNotAnswer() throws IOException {
+    int port = freePort();
+    Vertx first = join(at(port), new VertxOptions());
+    HazelcastInstance member = discovery(first).getHazelcastInstance();
+    CountDownLatch left = new CountDownLatch(1);
+    member.getCluster().addMembershipListener(new MembershipAdapter() {
+      @Override
+      public void memberRemoved(MembershipEvent event) {
+        left.countDown();
+      }
+    });
+    // Joins and heartbeats have a thread of their own, so only the calls that follow the join go unanswered.
+    OperationService operations = ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine()
+        .getOperationService();
+    for (int i = 1; i < operations.getGenericThreadCount(); i++) {
+      operations.execute(new AbstractLocalOperation() {
+        @Override
+        public void run() throws InterruptedException {
+          left.await();
+        }
+
+        @Override
+        public boolean returnsResponse() {
+          return false;
+        }
+      });
+    }
+    try {
+      Vertx other = join(at(freePort()).addSeed("127.0.0.1:" + port), new VertxOptions());
+
+      assertThat(left.getCount()).as("the first attempt has left").isZero();
+      arrives(listening(other), "after another attempt");
+      assertThat(discovery(first).getNodes()).hasSize(2);
+    } finally {
+      left.countDown();
+    }
   }
 
   private static BitSet allPartitionsOf(HazelcastInstance member) {
