@@ -3,6 +3,8 @@
 const { types } = require('node:util');
 
 const DEEPEST = 100;
+const MOST_WARNINGS = 100;
+const warned = new Set();
 
 /** A Python tuple, for keys of dicts and members of sets: `Tuple.of('a', 1)`. Everywhere else an array will do. */
 class Tuple extends Array {
@@ -72,7 +74,7 @@ function decode(json) {
 
 /**
  * The JSON text of a value. Instances of classes become dicts of their fields, or what their toJSON() returns.
- * Throws a TypeError for what has no value.
+ * Throws a TypeError for what has no value, or would lose all its contents.
  */
 function encode(value, depth = 1) {
   switch (typeof value) {
@@ -103,12 +105,23 @@ function time(date) {
 }
 
 /**
- * Throws if the host would take two of these for the same, and keep one. It compares them as Python does.
+ * Says once that a part of a value is lost. It does not throw: programs rely on the rest being stored.
+ *
+ * @param {string} message
+ */
+function warn(message) {
+  if (warned.has(message) || warned.size >= MOST_WARNINGS) return;
+  warned.add(message);
+  process.emitWarning(message, { code: 'HOLDFAST_LOST_CONTENTS' });
+}
+
+/**
+ * Warns if the host will take two of these for the same, and keep one. It compares them as Python does.
  *
  * @param {Iterable<unknown>} keys of a Map or Set
  * @param {number} depth
  */
-function requireDistinct(keys, depth) {
+function checkDistinct(keys, depth) {
   const all = Array.from(keys);
   if (all.every((key) => typeof key === 'string' || typeof key === 'number')) return;
   const compared = (key) => {
@@ -118,19 +131,19 @@ function requireDistinct(keys, depth) {
     return key instanceof FrozenSet ? `{${Array.from(key, compared).sort().join()}}` : encode(key, depth + 1);
   };
   if (new Set(all.map(compared)).size < all.length) {
-    throw new TypeError('two keys of a Map or members of a Set are equal as values, as 1 and true are; keep one');
+    warn('two keys of a Map or members of a Set are equal as values, as 1 and true are, so the host keeps only one. '
+      + 'Make them differ, or leave one out');
   }
 }
 
 /**
- * Whether an object that is not plain has contents which its fields do not show.
+ * Whether an object that is not plain has contents, and no field that shows any.
  *
  * @param {object} value
  * @returns {boolean}
  */
 function hidesContents(value) {
-  if (ArrayBuffer.isView(value) || value instanceof Error || types.isNativeError(value) || types.isRegExp(value)
-    || types.isBoxedPrimitive(value)) return true;
+  if (ArrayBuffer.isView(value) || types.isStringObject(value)) return false; // their items are their fields
   if (Object.keys(value).length > 0) return false;
   for (let type = Object.getPrototypeOf(value); type && Object.getPrototypeOf(type);
     type = Object.getPrototypeOf(type)) {
@@ -155,12 +168,12 @@ function known(value, depth) {
   if (value instanceof Date || types.isDate(value)) return `{"$datetime":"${time(value)}"}`;
   if (value instanceof Set || types.isSet(value)) {
     const members = list(value, depth);
-    requireDistinct(value, depth);
+    checkDistinct(value, depth);
     return `{"${value instanceof FrozenSet ? '$frozenset' : '$set'}":${members}}`;
   }
   if (value instanceof Map || types.isMap(value)) {
     const entries = Array.from(value, (entry) => list(entry, depth)).join();
-    requireDistinct(value.keys(), depth);
+    checkDistinct(value.keys(), depth);
     return `{"$dict":[${entries}]}`;
   }
   if (value instanceof Reference) return `{"$ref":${JSON.stringify(value)}}`;
@@ -181,12 +194,17 @@ function object(value, depth) {
   if (text !== undefined) return text;
   if (typeof value.toJSON === 'function') return encode(value.toJSON(), depth + 1);
   if (typeof value.then === 'function') throw new TypeError('a promise is no value; await it first');
-  if (!isPlain && hidesContents(value)) {
-    throw new TypeError(`${value.constructor?.name || 'this object'} is no value: its contents would be lost. `
-      + 'Convert it to an array, bytes, text or a plain object, or give its class a toJSON()');
+  const keys = Object.keys(value);
+  if (!isPlain && (value instanceof Error || types.isNativeError(value))) {
+    keys.push(...['name', 'message'].filter((key) => !keys.includes(key) && typeof value[key] === 'string'));
+  } else if (!isPlain && hidesContents(value)) {
+    const name = value.constructor?.name || 'an object';
+    const advice = 'Convert it to an array, bytes, text or a plain object, or give its class a toJSON()';
+    if (depth === 1) throw new TypeError(`${name} is no value: its contents would be lost. ${advice}`);
+    warn(`${name} inside a value is stored as {}: its contents are lost. ${advice}`);
   }
   const entries = [];
-  for (const key of Object.keys(value)) {
+  for (const key of keys) {
     if (value[key] !== undefined) {
       entries.push(`${JSON.stringify(key[0] === '$' ? `$${key}` : key)}:${encode(value[key], depth + 1)}`);
     }

@@ -44,6 +44,17 @@ test('options change in place, and a class of a worker keeps its method of that 
     [['change_options', [{ limit: 50 }]], ['changeOptions', ['A4']]]);
 });
 
+test('no new method of all proxies hides a method of a class of a worker', () => {
+  const names = new Set();
+  for (let at = holdfast.object('Printer'); at !== Object.prototype; at = Object.getPrototypeOf(at)) {
+    for (const name of Object.getOwnPropertyNames(at)) names.add(name);
+  }
+  // Released programs call every other name at their own objects: give a new method only to the built-in types.
+  assert.deepEqual([...names].sort(), [
+    'batch', 'constructor', 'describe', 'drop', 'expireAfter', 'neverExpire', 'reference', 'toJSON', 'watch', 'with',
+  ]);
+});
+
 test('a call that may wait makes an object again that has ended when idle, with its options', async () => {
   const options = { limit: 5, ttl_ms: 60_000, ttl_idle: true };
   let lives = 0;

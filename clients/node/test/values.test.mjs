@@ -54,19 +54,57 @@ test('huge numbers, a negative zero and objects of another context come back equ
     [1e20, -Number.MAX_VALUE, -0, [new Map([[1, 2]]), new Set([1]), Buffer.of(1), {}]]);
 });
 
-test('what would lose its contents is refused', () => {
-  class Secret {
-    #number = 1;
+class Secret {
+  #number = 1;
 
-    get number() {
-      return this.#number;
-    }
+  get number() {
+    return this.#number;
   }
-  for (const value of [
-    /a/, Object.assign(new Error('a'), { code: 1 }), new WeakMap(), Float64Array.of(1), Object(1), Object('a'),
-    new URLSearchParams('a=1'), new Blob(['a']), [1].values(), new Secret(), new Date(NaN), new Set([1, true]),
-    new Set([Tuple.of(1), Tuple.of(1n)]), new Map([[new Date(0), 1], [new Date(0), 2]]), new Set([null, undefined]),
-  ]) assert.throws(() => encode({ value }), TypeError, String(value));
+}
+
+const HIDDEN = [/a/, new WeakMap(), Object(1), new URLSearchParams('a=1'), [1].values(), new Secret()];
+
+test('what would lose all its contents is refused', () => {
+  for (const value of [...HIDDEN, new Date(NaN)]) assert.throws(() => encode(value), TypeError, String(value));
   assert.equal(encode([new (class {})(), new (class { a = 1; b() {} })(), new Set([1, '1', false])]),
     '[{},{"a":1},{"$set":[1,"1",false]}]');
+});
+
+test('a value that loses only a part is stored, with one warning for each cause', (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', () => {});
+  for (const value of [...HIDDEN, ...HIDDEN]) assert.equal(encode({ job: 7, value }), '{"job":7,"value":{}}');
+  assert.equal(encode(new Set([1, true])), '{"$set":[1,true]}');
+  assert.equal(encode(new Map([[Tuple.of(1), 1], [Tuple.of(1), 2]])),
+    '{"$dict":[[{"$tuple":[1]},1],[{"$tuple":[1]},2]]}');
+  assert.equal(mock.callCount(), HIDDEN.length + 1);
+  assert.match(mock.calls[0].arguments[0], /^RegExp inside a value is stored as {}/);
+  assert.match(mock.calls.at(-1).arguments[0], /the host keeps only one/);
+});
+
+test('an error is a dict of its fields, its name and its message', () => {
+  class Declined extends RangeError {
+    name = 'Declined';
+    code = 402;
+  }
+  const circle = new Error('a', { cause: 1 });
+  circle.cause = circle; // it stays hidden, as the stack does
+  const named = { name: 'Error', message: 'a' };
+  for (const [error, stored] of [
+    [new Error('a'), named], [circle, named], [runInNewContext('new Error("a")'), named],
+    [new Declined('a'), { name: 'Declined', code: 402, message: 'a' }],
+    [new DOMException('a', 'AbortError'), { name: 'AbortError', message: 'a' }],
+    [Object.assign(new Error('a'), { cause: new Error('a'), $at: 1 }), { cause: named, $$at: 1, ...named }],
+    [Object.assign(new Error('a'), { toJSON: () => 'its own' }), 'its own'],
+  ]) {
+    assert.deepEqual(JSON.parse(encode(error)), stored);
+    assert.deepEqual(JSON.parse(encode({ job: 7, error })), { job: 7, error: stored });
+  }
+});
+
+test('typed arrays and other built-in objects with fields are dicts of these', () => {
+  for (const type of [Int8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array, Float32Array,
+    Float64Array]) assert.deepEqual([encode(type.of(1, 2)), encode(type.of())], ['{"0":1,"1":2}', '{}']);
+  for (const type of [BigInt64Array, BigUint64Array]) assert.equal(encode(type.of(1n)), '{"0":{"$int":"1"}}');
+  assert.equal(encode(Object('ab')), '{"0":"a","1":"b"}');
+  for (const value of [/a/, Object(1)]) assert.equal(encode(Object.assign(value, { a: 1 })), '{"a":1}');
 });
