@@ -14,9 +14,14 @@ _ESCAPED = re.compile(
     r"\U0001BCA0-\U0001BCA3\U0001D173-\U0001D17A\U000E0001\U000E0020-\U000E007F]")
 
 
+def is_actor_class(thing: Any) -> bool:
+    """Without importing Actor. The proxy of a worker's object has every attribute, but is no class."""
+    return isinstance(thing, type) and hasattr(thing, "use_factory")
+
+
 def actor_at(type: Any, key: Key) -> Reference:
     """The reference to an actor. It has no incarnation, because it means the name. @param type: text, or a class"""
-    if hasattr(type, "use_factory"):
+    if is_actor_class(type):
         if not type._type:
             raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…")' % ((type.__name__,) * 2))
         type = type._type

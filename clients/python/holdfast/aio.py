@@ -9,7 +9,7 @@ a queue goes back, a lock is released."""
 import asyncio
 import functools
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, List, Optional, Sequence, Tuple, Type, TypeVar, Union
-from typing import Coroutine, cast, overload
+from typing import Coroutine, Set, cast, overload
 
 from ._aio_objects import Objects
 from ._aio_operations import HostOperations
@@ -17,6 +17,7 @@ from .actor_names import Key, actor_at, proxy_type
 from .actor_proxies import OwnActors, own_error
 from .aio_connection import Connection
 from .aio_holds import Held
+from .aio_namesakes import actor_or_namesake, run_or_namesake
 from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
@@ -25,6 +26,7 @@ from .errors import Denied, Failed, HoldfastError
 from .keys import given_key, trimmed
 from .locks import WORKERS
 from .manager import Registry
+from .namesakes import chosen_by
 from .options import given as given_options, lifetime
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, MOST_MADE, Asked, Life
@@ -99,6 +101,7 @@ class Manager(Registry, _Objects):
                  lease: Time = 10.0, patience: Time = 30.0,
                  instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None) -> None:
         self._actors = OwnActors()
+        self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._host: Any = None  # a private one
         self._given = b"" if address is None else given_key(authkey)
         settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
@@ -141,16 +144,18 @@ class Manager(Registry, _Objects):
     @overload
     def actor(self, type: str, key: Key) -> Remote: ...
 
+    @chosen_by(actor_or_namesake)
     def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The actor of this type and key: `await m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
         at, kind = actor_at(type, key), Remote if isinstance(type, str) else _proxy_class(cast(Any, type))
 
         async def offered() -> Found:
-            await self.run_actors(*self._actors.missing())
+            await asyncio.to_thread(self._actors.run, self._line.settings, self._actors.missing())
             return at, None, None
         is_ready = self._host is None or not self._actors.missing()
         return kind(self._line, at) if is_ready else kind(self._line, None, offered)
 
+    @chosen_by(run_or_namesake)
     async def run_actors(self, *classes: Type["Actor"]) -> None:
         """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
         await asyncio.to_thread(self._actors.run, self._line.settings, classes)

@@ -1,7 +1,7 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
-from typing import cast, overload
+from typing import Set, cast, overload
 
 from ._operations import HostOperations
 from .actor_names import Key, actor_at
@@ -10,6 +10,7 @@ from .calls import guarded
 from .errors import BadArguments, Denied
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .locks import WORKERS, acting_barrier
+from .namesakes import actor_or_namesake, chosen_by, run_or_namesake
 from .objects import Objects
 from .options import given as given_options, lifetime
 from .pipelines import Pipeline
@@ -156,6 +157,7 @@ class Manager(Registry, _Objects):
             stop all threads
         """
         self._actors = OwnActors()
+        self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._host: Any = None
         if address is None:
             from .private import PrivateHost
@@ -209,6 +211,7 @@ class Manager(Registry, _Objects):
     @overload
     def actor(self, type: str, key: Key) -> Remote: ...
 
+    @chosen_by(actor_or_namesake)
     def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The actor of this type and key: `m.actor("cart", "42").add("tea", 2)`. Its first call makes it. With a
         class in place of the type, type checkers know its methods. A private host runs the program's own classes."""
@@ -217,6 +220,7 @@ class Manager(Registry, _Objects):
             self._actors.run(self._line.settings, self._actors.missing())
         return (Remote if isinstance(type, str) else proxy_class(cast(Any, type)))(self._line, at)
 
+    @chosen_by(run_or_namesake)
     def run_actors(self, *classes: Type["Actor"]) -> None:
         """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
         self._actors.run(self._line.settings, classes)

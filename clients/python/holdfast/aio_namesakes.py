@@ -1,0 +1,107 @@
+"""The same as `namesakes`, for asyncio. A proxy is made without waiting, so the choice falls when it is used."""
+from typing import Any, Generator, Optional, Tuple
+
+from .actor_names import is_actor_class
+from .aio_proxies import Remote
+from .aio_proxy import Found, Proxy
+from .calls import within
+from .errors import Denied, HoldfastError
+from .namesakes import ASKING_S, NO_ACTOR, Args, Method, Named, is_missing
+from .proxy import MOST_MADE
+from .values import Reference
+
+
+def actor_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    try:
+        actor = method(manager, *args, **named)
+    except TypeError as wrong:
+        if any(map(is_actor_class, args)):
+            raise
+        return _namesake_or(wrong, manager._hosted(method.__name__, args, named))
+    at = None if actor._making else actor._at
+    if type(actor) is not Remote or at is not None and at.type in manager._actor_types:
+        return actor
+    either = _Either(actor._line, at, actor._making)
+    either._doubt = manager, manager._hosted(method.__name__, args, named)
+    return either
+
+
+def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    if any(map(is_actor_class, args)):
+        return method(manager, *args, **named)
+    own = manager._hosted(method.__name__, args, named)
+    if not args and not named:  # a list of classes may be empty, and then the program expects a coroutine
+        return _made(own)
+    return _namesake_or(TypeError("run_actors takes classes that extend holdfast.Actor; pass only these"), own)
+
+
+async def _made(own: Proxy) -> Optional[Proxy]:
+    """None if there is no such class."""
+    try:
+        return await own
+    except HoldfastError as refusal:
+        if is_missing(refusal):
+            return None
+        raise
+
+
+def _namesake_or(wrong: TypeError, own: Proxy) -> Remote:
+    """The proxy of that object, which raises `wrong` if there is no such class."""
+    async def make() -> Found:
+        if await _made(own) is None:
+            raise wrong
+        return own._at, own._life, own._asked
+    return Remote(own._line, None, make)
+
+
+async def _is_meant(own: Proxy, manager: Any, at: Reference) -> bool:
+    """Whether the host knows no such actor, and has made the other object."""
+    if at.type in manager._actor_types:
+        return False
+    is_actor = is_denied = False
+    try:
+        is_actor = not (await within(manager.host, ASKING_S).find(at.name))["incarnation"]
+    except NO_ACTOR as refusal:
+        is_denied = isinstance(refusal, Denied)
+    except HoldfastError:
+        return False
+    is_made = not is_actor and await _made(own) is not None
+    if is_actor or is_denied and not is_made:
+        manager._actor_types.add(at.type)
+    return is_made
+
+
+class _Either(Remote):
+    """Means an actor. If it is awaited or called, and the host has no actors of that type, it turns to the namesake."""
+
+    __slots__ = ("_doubt",)
+    _doubt: Tuple[Any, Proxy]  # the manager, and the object of the namesake. Copies in a batch or pipeline have none
+
+    def __await__(self) -> Generator[Any, Any, "_Either"]:
+        yield from super().__await__()
+        yield from self._turned().__await__()
+        return self
+
+    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
+        is_for_actor = self._making is not None or not self._at.incarnation
+        try:
+            return await super()._run(op, rest, args, tries)
+        except NO_ACTOR:
+            if not is_for_actor or not await self._turned():
+                raise
+        return await super()._run(op, rest, args, tries)
+
+    async def _turned(self) -> bool:
+        if not hasattr(self, "_doubt"):
+            return False
+        manager, own = self._doubt
+        if own._making is not None and not await _is_meant(own, manager, self._at):
+            return False
+        self._found((own._at, own._life, own._asked))
+        return True
+
+    def _with(self, **changes: Any) -> "_Either":
+        other = super()._with(**changes)
+        if hasattr(self, "_doubt"):
+            other._doubt = self._doubt
+        return other

@@ -1,0 +1,80 @@
+"""Programs call the classes of workers as methods of a manager, so each new method of it could hide one.
+
+Such a method leaves to its namesake the calls that make no sense for itself."""
+import functools
+from typing import Any, Callable, Dict, Tuple, TypeVar, cast
+
+from .actor_names import is_actor_class
+from .calls import within
+from .errors import BadArguments, Denied, HoldfastError, NoSuchObject
+from .proxies import Remote
+from .values import Reference
+
+F = TypeVar("F", bound=Callable[..., Any])
+Method = Callable[..., Any]
+Args = Tuple[Any, ...]
+Named = Dict[str, Any]
+
+ASKING_S = 2.0  # while the host is away, a program still gets the proxy of an actor
+NO_ACTOR = NoSuchObject, BadArguments, Denied  # what the host may say about a name that is none
+
+
+def chosen_by(choose: Callable[[Any, Method, Args, Named], Any]) -> Callable[[F], F]:
+    """The method keeps its signature for people and type checkers, but `choose` gets each call."""
+    def decorate(method: F) -> F:
+        @functools.wraps(method)
+        def call(self: Any, /, *args: Any, **named: Any) -> Any:
+            return choose(self, method, args, named)
+        return cast(F, call)
+    return decorate
+
+
+def is_missing(refusal: HoldfastError) -> bool:
+    """Whether `create` has failed because there is no such class, at least for this user."""
+    return isinstance(refusal, Denied) or isinstance(refusal, BadArguments) and "no type is called " in str(refusal)
+
+
+def actor_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    try:
+        actor = method(manager, *args, **named)
+    except TypeError:
+        own = _namesake(manager, method, args, named)
+        if own is None:
+            raise
+        return own
+    if type(actor) is not Remote:  # its type was given as a class
+        return actor
+    own = _instead_of(actor._at, manager, lambda: _namesake(manager, method, args, named))
+    return actor if own is None else own
+
+
+def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    own = None if any(map(is_actor_class, args)) else _namesake(manager, method, args, named)
+    return method(manager, *args, **named) if own is None else own
+
+
+def _instead_of(at: Reference, manager: Any, make: Callable[[], Any]) -> Any:
+    """What `make` returns, if the host knows no such actor; else None."""
+    if at.type in manager._actor_types:
+        return None
+    is_actor = is_denied = False
+    try:
+        is_actor = not within(manager.host, ASKING_S).find(at.name)["incarnation"]
+    except NO_ACTOR as refusal:
+        is_denied = isinstance(refusal, Denied)
+    except HoldfastError:
+        return None
+    own = None if is_actor else make()
+    if is_actor or is_denied and own is None:  # a user who may only call actors is not refused again and again
+        manager._actor_types.add(at.type)
+    return own
+
+
+def _namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    """A new object of the class that is named as the method is; None if there is no such class."""
+    try:
+        return manager._hosted(method.__name__, args, named)
+    except HoldfastError as refusal:
+        if is_missing(refusal):
+            return None
+        raise
