@@ -15,7 +15,7 @@ from typing import Any, ClassVar, Optional
 import holdfast
 from holdfast import Actor, ActorKit, Message
 
-from .host import PACKAGES
+from .host import PACKAGES, starts_hosts
 
 GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "python-actors.md"
 WITH_ASYNCIO = '''
@@ -169,7 +169,7 @@ class KitTest(unittest.TestCase):
         self.assertRaisesRegex(RuntimeError, "ActorKit", Box().plan)
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "nothing can start a host here")
+@starts_hosts
 class PrivateHostTest(unittest.TestCase):
     def assert_prints(self, lines: list[str], program: str) -> None:
         ended = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=240,

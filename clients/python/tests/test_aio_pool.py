@@ -1,11 +1,12 @@
 """The pool for asyncio."""
 import asyncio
 import multiprocessing
-import os
 import unittest
 
 import holdfast
 from holdfast import aio
+
+from .host import starts_hosts
 
 
 def prepare(value):
@@ -42,7 +43,7 @@ def nested(address, key, with_asyncio):
         return result
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
+@starts_hosts
 class PoolTest(unittest.TestCase):
     def test_its_methods(self):
         async def use():

@@ -8,12 +8,13 @@ import unittest
 import holdfast
 from holdfast.futures import PoolExecutor
 
+from .host import starts_hosts
 from .programs import said_by
 
 WAIT = operator.methodcaller("wait")
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "nothing can start a host here")
+@starts_hosts
 class FuturesTest(unittest.TestCase):
     m: holdfast.Manager
 

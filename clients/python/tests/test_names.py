@@ -12,7 +12,7 @@ import unittest
 import holdfast
 from holdfast import aio
 
-from .host import HOST, KEY
+from .host import HOST, KEY, starts_hosts
 from .test_restarts import Served
 
 
@@ -154,7 +154,7 @@ class NamesTest(unittest.TestCase):
         asyncio.run(use())
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
+@starts_hosts
 class ForgetfulHostTest(unittest.TestCase):
     """A host that keeps nothing on its disk is started again."""
 

@@ -1,5 +1,6 @@
 """Values of numpy are opened without being told to trust anybody."""
 import importlib.util
+import os
 import pickle
 import unittest
 from typing import Any, List
@@ -37,7 +38,8 @@ def opened(value: Any, protocol: int = 4) -> Any:
     return Opener(lambda at: at, False).loads(pickle.dumps(value, protocol))
 
 
-@unittest.skipUnless(importlib.util.find_spec("numpy"), "numpy is not installed")
+@unittest.skipUnless(importlib.util.find_spec("numpy") or "numpy" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""),
+                     "numpy is not installed for this run")
 class NumpyTest(unittest.TestCase):
     def test_they_come_back_as_they_were(self) -> None:
         for value in values():

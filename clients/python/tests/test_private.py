@@ -11,7 +11,7 @@ import unittest
 import holdfast
 import holdfast.aio
 
-from .host import PACKAGES
+from .host import PACKAGES, starts_hosts
 from .programs import said_by
 
 PROGRAM = '''
@@ -136,7 +136,7 @@ for typeid in "set", "counter", "dict":
     AsyncioVisitor.register(typeid)
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
+@starts_hosts
 class PrivateTest(unittest.TestCase):
     maxDiff = None
 

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 import holdfast
 from holdfast import aio, private
 
-from .host import FULL
+from .host import FULL, starts_hosts
 
 CLIENTS = 32
 KILLS = 20 if FULL == "long" else 2
@@ -48,7 +48,7 @@ class Served:
         self.process.stdout.close()
 
 
-@unittest.skipUnless(os.environ.get("HOLDFAST_COMMAND"), "HOLDFAST_COMMAND does not say how to start a host")
+@starts_hosts
 class RestartsTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

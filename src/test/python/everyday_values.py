@@ -117,7 +117,7 @@ def main(at, key_file, package='multiprocessing'):
     if package == 'multiprocessing':
         groups.append(keys_of_own_classes(m))  # dill sends the classes of a main program whole
     for name, group in ('numpy', numbers_of_numpy), ('pandas', series_of_pandas):
-        if importlib.util.find_spec(name):
+        if importlib.util.find_spec(name) or os.path.basename(os.environ.get('PICKLES_PACKAGES', '')) == 'pandas':
             groups.append(group(m, importlib.import_module(name)))
     wrong = [pair for group in groups for pair in group if pair[0] != pair[1]]
     print('\n'.join('%r should be %r' % pair for pair in wrong) or 'right')

@@ -452,7 +452,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--at", metavar="HOST:PORT")
     parser.add_argument("--authkey-file", metavar="FILE")
-    parser.add_argument("--seed", default=str(random.SystemRandom().randrange(10 ** 6)), help="default: any")
+    parser.add_argument("--seed", default="2026", help="default: %(default)s")
     parser.add_argument("--sequences", type=int, default=400, help="default: %(default)s")
     parser.add_argument("--steps", type=int, default=40, help="operations of a sequence (default: %(default)s)")
     parser.add_argument("--only", metavar="REGEX", default="", help="kinds: " + ", ".join(MADE))

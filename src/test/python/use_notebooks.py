@@ -76,7 +76,7 @@ class WithAWorker(unittest.TestCase):
         self.assertRaises(Torn, stock.notebook(self.key).tear)
         self.assertEqual([(1, b"2", {3}), "stock"], self.book.read())
 
-    @unittest.skipUnless(shutil.which("node"), "node is not installed")
+    @unittest.skipUnless(shutil.which("node") or os.environ.get("CI") == "true", "node is not installed")
     def test_node_calls_it(self) -> None:
         program = """const [client, at, key, name] = process.argv.slice(1);
             const holdfast = await (await import(client)).connect(at, { key });
