@@ -110,8 +110,9 @@ def bridge(address, key):
     proof = hmac.new(key, b"holdfast client 1" + challenge + nonce, hashlib.sha256).digest()
     request("holdfast.auth", {"op": "prove", "lease": 600_000, "proof": base64.b64encode(proof).decode(),
                               "nonce": base64.b64encode(nonce).decode()})
-    return lambda name, operation, *arguments: request("holdfast.object." + name, {
-        "op": operation, "args": list(arguments)})["result"]
+    return lambda name, operation, *arguments, **fields: request(
+        "holdfast.object." + name if name else "holdfast.objects",
+        {"op": operation, "args": list(arguments), **fields})["result"]
 
 
 if __name__ == "__main__":

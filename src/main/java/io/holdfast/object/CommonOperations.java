@@ -114,7 +114,7 @@ final class CommonOperations implements ObjectOperations {
     details.put(Value.of("operations"), new ListValue(live.type.model().operations().stream()
         .map(OperationModel::name).sorted().map(Value::of).toList()));
     details.put(Value.of("durability"), Value.of(live.host.journal().durable() ? "journal" : "memory"));
-    details.put(Value.of("facts"), Value.of(turn.factNumber()));
+    details.put(Value.of("facts"), Value.of(turn.shownNumber()));
     details.put(Value.of("waiting"), Value.of(turn.parked().present() - turn.watching()));
     details.put(Value.of("watching"), Value.of(turn.watching()));
     if (expiry.isSet()) {

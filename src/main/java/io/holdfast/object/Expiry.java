@@ -128,7 +128,10 @@ public final class Expiry {
     }
     waitedIn = waitsNow;
     if (isSet() && needsDate()) {
-      turn.commitDate(new ExpiryDated(live.common.expiry().ttlMs(), isIdle(), beganWallMs()));
+      ExpiryDated date = new ExpiryDated(live.common.expiry().ttlMs(), isIdle(), beganWallMs());
+      if (turn.commitDate(date)) {
+        turn.showAs(date, null); // nobody has set an expiry
+      }
     }
   }
 

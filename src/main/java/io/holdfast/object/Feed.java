@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.journal.format.TurnRecord;
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.value.DictValue;
@@ -32,6 +33,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>History holds facts that the journal may not have kept yet. They do not leak: an answer of this feed is an answer
  * like any other and leaves when the journal has kept every fact before it, and never when it has not.
+ *
+ * <p>{@link Bookkeeping} that watchers do not get has a number in the journal, but none here. A feed begins with the
+ * journal's number and may fall behind it, never ahead. So the next feed, on this host or on one of any version, begins
+ * at or beyond every number that this one has told: who comes with such a number misses nothing, or gets a gap.
  */
 final class Feed {
   private static final Logger log = LoggerFactory.getLogger(Feed.class);
@@ -104,13 +109,21 @@ final class Feed {
   boolean appended(TurnRecord record) {
     forgetBuilt();
     for (Object fact : record.facts()) {
-      keep(fact);
+      Object shown = turn.shown(fact);
+      if (shown != null) {
+        keep(shown);
+      }
     }
     if (waiting.isEmpty() && due.isEmpty()) {
       return first <= reached;
     }
     wakeSoon();
     return true;
+  }
+
+  /** The number of the latest fact that was appended. */
+  long last() {
+    return next - 1;
   }
 
   private void keep(Object fact) {
@@ -171,7 +184,7 @@ final class Feed {
 
   /** See {@link ObjectOperations#facts}. */
   Future<DictValue> facts(long from, int most, Wait wait) {
-    long last = state.factNumber();
+    long last = turn.shownNumber();
     if (from > last + 1 && live.object.forgetsFactNumbers()) {
       return facts(0, most, wait);
     }
@@ -298,11 +311,10 @@ final class Feed {
 
   private DictValue tellGap() {
     if (gap == null) {
-      long last = state.factNumber();
+      long last = turn.shownNumber();
       gap = answer(Value.list(), last + 1, DictValue.of("number", last, "state", presentState()));
     }
     told += stateWeight;
-    reached = Math.max(reached, state.factNumber() + 1);
     return gap;
   }
 
@@ -320,8 +332,10 @@ final class Feed {
     List<Value> facts = new ArrayList<>();
     try (Stream<?> snapshot = state.snapshot()) {
       for (Iterator<?> each = snapshot.iterator(); each.hasNext();) {
-        Object fact = each.next();
-        if (fact instanceof FactsOnDisk) {
+        Object fact = Bookkeeping.forWatchers(each.next());
+        if (fact == null) {
+          continue;
+        } else if (fact instanceof FactsOnDisk) {
           return Value.none();
         }
         FactCodec.FactValue told = codec.toValue(fact);

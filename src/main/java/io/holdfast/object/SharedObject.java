@@ -242,6 +242,13 @@ public abstract class SharedObject<F> {
     turn.commit(fact);
   }
 
+  /** As {@link #commit}, but watchers get the other fact in its place. */
+  @ApiStatus.Internal
+  protected final void commitShownAs(F fact, F forWatchers) {
+    turn.commit(fact);
+    turn.showAs(fact, forWatchers);
+  }
+
   /** False while some hosts of the cluster cannot read this fact. */
   @ApiStatus.Internal
   protected final boolean canCommit(F fact) {

@@ -8,6 +8,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.TurnRecord;
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
@@ -17,7 +18,9 @@ import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -60,6 +63,7 @@ final class Turn {
   // the turn's outcome
   private long factNumber; // of the object's latest fact
   private List<Object> facts = new ArrayList<>(1);
+  private Map<Object, Object> shownAs; // see showAs; null for none
   private final TurnAnswers answers;
   private List<Loss> losses; // null for none
   private Future<Void> lastKept = Future.succeededFuture();
@@ -222,6 +226,17 @@ final class Turn {
       return true;
     }
     return false;
+  }
+
+  /** Watchers get another fact in place of this very one. @param other null for none */
+  void showAs(Object fact, Object other) {
+    shownAs = shownAs == null ? new IdentityHashMap<>(2) : shownAs;
+    shownAs.put(fact, other);
+  }
+
+  /** What watchers get for a fact of this turn; null for nothing. */
+  Object shown(Object fact) {
+    return shownAs != null && shownAs.containsKey(fact) ? shownAs.get(fact) : Bookkeeping.forWatchers(fact);
   }
 
   private void add(Object fact) {
@@ -485,6 +500,7 @@ final class Turn {
     if (feed != null && !record.facts().isEmpty() && !feed.appended(record)) {
       feed = null;
     }
+    shownAs = null;
   }
 
   /** As {@link #close}, when the record has gone to the journal as a part of a batch. @param record null for none */
@@ -552,6 +568,14 @@ final class Turn {
   /** The number of the object's latest fact. */
   long factNumber() {
     return factNumber;
+  }
+
+  /** The number of the object's latest fact as watchers count: see {@link Feed}. */
+  long shownNumber() {
+    if (feed == null) {
+      return factNumber;
+    }
+    return feed.last() + (facts.isEmpty() ? 0 : facts.stream().filter(fact -> shown(fact) != null).count());
   }
 
   /** Of an object that is being brought back: its latest fact. */

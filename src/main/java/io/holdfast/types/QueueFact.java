@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.value.Value;
 import java.util.Optional;
 
@@ -118,6 +119,11 @@ sealed interface QueueFact {
 
   /** In a snapshot: a dead letter. */
   record Buried(long number, Value item, int deliveries, DeadLetter.Reason reason) implements QueueFact {
+    /** What puts it back after it was taken. */
+    QueueFact with(Optional<NamedDead> name) {
+      return name.<QueueFact>map(had -> new BuriedNamed(number, item, deliveries, reason, had.key(), had.keepMs()))
+          .orElse(this);
+    }
   }
 
   /** A dead letter that was taken is back, and had a key. */
@@ -202,7 +208,13 @@ sealed interface QueueFact {
 
   /** What a dead letter was as an item. */
   @SinceProtocol(3)
-  record DeadJob(long number, long arrival, Optional<String> group, Optional<String> error) implements QueueFact {
+  record DeadJob(long number, long arrival, Optional<String> group, Optional<String> error)
+      implements QueueFact, Bookkeeping {
+    /** Only a group or an error is news to them. */
+    @Override
+    public Object forWatchers() {
+      return group.isEmpty() && error.isEmpty() ? null : this;
+    }
   }
 
   /** As {@link PutBack}, for an item with a group or an error. */
@@ -213,6 +225,10 @@ sealed interface QueueFact {
 
   /** A dead letter that was taken is back, with what it was as an item. */
   @SinceProtocol(3)
-  record DeadJobPutBack(Buried buried, Optional<NamedDead> name, DeadJob job) implements QueueFact {
+  record DeadJobPutBack(Buried buried, Optional<NamedDead> name, DeadJob job) implements QueueFact, Bookkeeping {
+    @Override
+    public Object forWatchers() {
+      return job.forWatchers() == null ? buried.with(name) : this;
+    }
   }
 }

@@ -83,6 +83,10 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     commit(fact);
   }
 
+  final void make(QueueFact fact, QueueFact forWatchers) {
+    commitShownAs(fact, forWatchers);
+  }
+
   final boolean canMake(QueueFact fact) {
     return canCommit(fact);
   }

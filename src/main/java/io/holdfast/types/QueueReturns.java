@@ -44,8 +44,7 @@ final class QueueReturns {
     if (letter.job().isPresent()) {
       return new QueueFact.DeadJobPutBack(buried, letter.name(), letter.job().get());
     }
-    return letter.name().<QueueFact>map(name -> new QueueFact.BuriedNamed(buried.number(), buried.item(),
-        buried.deliveries(), buried.reason(), name.key(), name.keepMs())).orElse(buried);
+    return buried.with(letter.name());
   }
 
   boolean takeBack(QueueFact removal) {
@@ -69,7 +68,7 @@ final class QueueReturns {
       queue.refusals.refused(queue.session(), lease.arrival());
       QueueFact untried = new QueueFact.Untried(lease.id());
       if (queue.canMake(untried)) {
-        queue.make(untried);
+        queue.make(untried, new QueueFact.Returned(lease.id())); // watchers know this call by that fact
       } else {
         queue.leases.giveBack(List.of(lease.id()), DeadLetter.Reason.RELEASED);
       }

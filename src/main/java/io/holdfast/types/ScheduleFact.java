@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedSchedule.Missed;
 import java.util.Optional;
@@ -46,13 +47,19 @@ sealed interface ScheduleFact {
    * @param delayMs empty unless it runs after a delay
    */
   @SinceProtocol(3)
-  record Terms(String name, long timeLimitMs, Optional<Long> delayMs) implements ScheduleFact {
+  record Terms(String name, long timeLimitMs, Optional<Long> delayMs) implements ScheduleFact, Bookkeeping {
     static Terms usual(String name) {
       return new Terms(name, SharedSchedule.TIME_LIMIT_MS, Optional.empty());
     }
 
     boolean isUsual() {
       return equals(usual(name));
+    }
+
+    /** Only a time limit is news to them. */
+    @Override
+    public Object forWatchers() {
+      return timeLimitMs == SharedSchedule.TIME_LIMIT_MS ? null : this;
     }
   }
 

@@ -6,15 +6,18 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.KeptHost;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Watching: the facts of an object from a number, its history, and what is told beyond it. */
 class FeedTest {
@@ -371,5 +374,34 @@ class FeedTest {
     DictValue details = (DictValue) kit.callAnonymously("describe").result();
     assertThat(details.get("watching")).isEqualTo(Value.of(1));
     assertThat(details.get("waiting")).isEqualTo(Value.of(1));
+  }
+
+  // ---------------------------------------------------------------- bookkeeping
+
+  @Test
+  void aNewDateOfAnObjectThatEndsWhenIdleIsNotToldAsANewExpiry() {
+    poll(0);
+    kit.callAnonymously("expire_after", 100_000, true);
+    kit.passTime(50_000);
+    note("a", "b");
+    assertThat(kit.facts()).hasSize(4);
+    assertThat(told(poll(1))).containsExactly("1 $expiry_set", "2 noted a", "3 noted b");
+  }
+
+  @Test
+  void aDateThatWasNotToldMakesNoWatcherMissAFactAfterARestart(@TempDir Path data) {
+    try (KeptHost host = KeptHost.start(data).make("dict", "d")) {
+      host.call("d", "facts", 0);
+      host.call("d", "put", "a", 1, 600_000);
+      host.call("d", "set", "b", 2);
+      assertThat(((DictValue) host.call("d", "facts", 1)).get("next")).isEqualTo(Value.of(3));
+      host.call("d", "set", "c", 3);
+    }
+    try (KeptHost host = KeptHost.start(data)) {
+      for (int from = 1; from <= 4; from++) {
+        DictValue gap = (DictValue) ((DictValue) host.call("d", "facts", from)).get("gap");
+        assertThat(((ListValue) gap.get("state")).items()).hasSize(3);
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.journal.format;
 
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import org.jetbrains.annotations.ApiStatus;
@@ -25,17 +26,21 @@ public sealed interface CommonFact {
 
   /** As {@link ExpirySet}, for a time that began then by the wall clock. */
   @SinceProtocol(3)
-  record ExpiryDated(long ttlMs, boolean idle, long wallMs) implements CommonFact {
+  record ExpiryDated(long ttlMs, boolean idle, long wallMs) implements CommonFact, Bookkeeping {
+    @Override
+    public Object forWatchers() {
+      return new ExpirySet(ttlMs, idle);
+    }
   }
 
   /** The delays and times to live that have no date yet began then, by the wall clock. */
   @SinceProtocol(3)
-  record Dated(long wallMs) implements CommonFact {
+  record Dated(long wallMs) implements CommonFact, Bookkeeping {
   }
 
   /** In a snapshot: the same for one of them. */
   @SinceProtocol(3)
-  record DatedKey(String times, Value key, long wallMs) implements CommonFact {
+  record DatedKey(String times, Value key, long wallMs) implements CommonFact, Bookkeeping {
   }
 
   /** The object no longer expires. */
