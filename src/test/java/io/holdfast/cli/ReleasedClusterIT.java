@@ -3,10 +3,13 @@ package io.holdfast.cli;
 import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
@@ -64,9 +67,19 @@ class ReleasedClusterIT {
   }
 
   @LongTest
+  @Test
+  void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
+    open("2fe021ff");
+  }
+
+  @LongTest
   @ParameterizedTest
   @ValueSource(strings = {"970a4f76", "6277ddce"})
-  void threeHostsOpenWhatThreeOfAReleasedVersionHaveStored(String version) throws Exception {
+  void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
+    open(version);
+  }
+
+  private void open(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
     unpack(version + "/cluster.tar.gz", directory);
@@ -92,6 +105,15 @@ class ReleasedClusterIT {
 
     URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
     try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
+      if (released.findResource("Postman.class") != null) {
+        for (Vertx member : members) {
+          await(member.deployVerticle(actors(released.loadClass("Postman"))), "the actors");
+        }
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
+            directory.resolve("authkey"))).last().isEqualTo("all work is done");
+        assertThat(await(await(SharedObjects.connect(members.get(0)), "a client").host().partitions(), "partitions"))
+            .hasSize(3).allMatch(partition -> partition.objects() > 0);
+      }
       Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
       run.setAccessible(true);
       run.invoke(null, join(options));
@@ -99,6 +121,11 @@ class ReleasedClusterIT {
           () -> hosts.stream().anyMatch(each -> each.result().has("nodes"))), "the example");
       assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
     }
+  }
+
+  @SuppressWarnings("unchecked") // the deployment checks it
+  private static Actors actors(Class<?> type) {
+    return Actors.of((Class<? extends Actor<?>>) type);
   }
 
   /** The commands of the README of 25e2062, with directories that two hosts have used alone before. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,9 +42,19 @@ class ReleasedIT {
   private String python;
 
   @LongTest
+  @Test
+  void whatWorkedWithTheLatestReleaseWorks() throws Exception {
+    works("2fe021ff");
+  }
+
+  @LongTest
   @ParameterizedTest
   @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
-  void whatWorkedWithAReleasedVersionWorks(String version) throws Exception {
+  void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
+    works(version);
+  }
+
+  private void works(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
     List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
@@ -63,6 +74,10 @@ class ReleasedIT {
       python = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
       assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
           directory.resolve("data/authkey"))).last().asString().endsWith("values are there");
+      if (commands.get(0).contains("Postman")) {
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
+            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
+      }
       for (String command : commands.subList(1, commands.size())) {
         run(command, interpreter.program().toString());
       }

@@ -33,20 +33,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three hosts of a released version, with its own libraries, are replaced by those of this build while clients use
- * them. Then the cluster is divided into partitions. See {@code src/test/released/README.md}.
+ * them. See {@code src/test/released/README.md}.
  */
-@LongTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class ReleasedUpgradeIT {
-  private static final String RELEASED_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in those jars
+  private static final String FORMER_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in 0.2
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final int PARTITIONS = 12;
   /** Braces and slashes meant nothing in a name. */
@@ -58,11 +58,6 @@ class ReleasedUpgradeIT {
   private final Vertx vertx = Vertx.vertx();
   private final List<CountingClient> clients = new ArrayList<>();
   private ClusterOfHosts cluster;
-
-  static Stream<Path> released() {
-    return Stream.of(RELEASED.toFile().listFiles()).map(each -> each.toPath().resolve("host.jar"))
-        .filter(Files::exists).sorted();
-  }
 
   @BeforeEach
   void begin() throws Exception {
@@ -78,10 +73,39 @@ class ReleasedUpgradeIT {
     }
   }
 
+  /** While the second host is away, each partition needs a released host and a new one for its quorum. */
+  @LongTest
+  @Test
+  void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
+    Path jar = RELEASED.resolve("2fe021ff/host.jar");
+    startCluster(jar, "--partitions", "3", "--config", RELEASED.resolve("small.json").toString(), "--classpath",
+        jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+    List<HostProcess> hosts = cluster.hosts();
+    assertThat(values("write", hosts.get(0))).endsWith("values are written");
+    assertThat(pending("write", hosts.get(0))).isEqualTo("all work is pending");
+    for (HostProcess host : hosts) {
+      clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
+          "{" + host + "}calls"));
+    }
+
+    for (HostProcess host : hosts) {
+      awaitAnswers();
+      host.stop();
+      awaitAnswers();
+      startUpgraded(host);
+    }
+
+    awaitOwnProtocol(jar);
+    requireThatNoCallFailed();
+    assertThat(values("check", hosts.get(2))).endsWith("values are there");
+    assertThat(pending("check", hosts.get(2))).isEqualTo("all work is done");
+  }
+
+  @LongTest
   @ParameterizedTest
-  @MethodSource("released")
-  void oneHostAfterTheOtherIsReplacedThenTheClusterIsDividedAndNoCallFails(Path jar) throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+  @ValueSource(strings = "6277ddce")
+  void hostsOfAnEarlierReleaseAreReplacedThenTheClusterIsDividedAndNoCallFails(String version) throws Exception {
+    Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);
     HostProcess owner = cluster.owner();
     List<HostProcess> others = cluster.others();
@@ -105,20 +129,28 @@ class ReleasedUpgradeIT {
     startUpgraded(owner);
     upgrade(others.get(1));
 
-    int protocol = Protocol.OWN.latest();
-    if (protocol > latestProtocolOf(jar)) {
-      cluster.owner().await("the protocol of this build",
-          line -> line.contains("all hosts that vote read protocol " + protocol));
-    }
+    awaitOwnProtocol(jar);
     awaitAnswers();
     divide(objects);
+    requireThatNoCallFailed();
+    assertThat(values("check", others.get(1))).endsWith("values are there");
+  }
+
+  private void awaitOwnProtocol(Path jar) throws Exception {
+    int protocol = Protocol.OWN.latest();
+    if (protocol > latestProtocolOf(jar)) {
+      Events.until(() -> cluster.logs().contains("all hosts that vote read protocol " + protocol),
+          "the protocol of this build");
+    }
+  }
+
+  private void requireThatNoCallFailed() throws Exception {
     awaitAnswers();
     for (CountingClient client : clients) {
       client.close();
       assertThat(client.mistakes()).isEmpty();
       assertThat(client.failures()).isEmpty();
     }
-    assertThat(values("check", others.get(1))).endsWith("values are there");
   }
 
   private void divide(SharedObjects objects) throws Exception {
@@ -147,8 +179,10 @@ class ReleasedUpgradeIT {
         .forEach(counter -> calls.of(counter).add(1))), "a batch with objects that were there before");
   }
 
-  private void startCluster(Path jar) throws Exception {
+  private void startCluster(Path jar, String... more) throws Exception {
+    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
     List<String> arguments = new ArrayList<>(List.of("--expect", "3"));
+    arguments.addAll(List.of(more));
     Files.readAllLines(RELEASED.resolve("declared.txt")).forEach(line -> arguments.addAll(List.of("--declare", line)));
     cluster.add(3, arguments.toArray(String[]::new));
     String classPath = jar + File.pathSeparator + librariesOf(jar);
@@ -186,11 +220,21 @@ class ReleasedUpgradeIT {
     }
   }
 
-  /** The last line of {@code values.py}. */
   private String values(String action, HostProcess at) throws Exception {
     Place place = cluster.placeOf(at);
-    List<String> said = PythonScript.run(PythonScript.newest().orElseThrow(), RELEASED.resolve("values.py"), action,
-        place.bridge(), place.python(), Files.writeString(directory.resolve("authkey"), HostProcess.KEY));
+    return lastLineOf("values.py", action, place.bridge(), place.python(), keyFile());
+  }
+
+  private String pending(String action, HostProcess at) throws Exception {
+    return lastLineOf("pending.py", action, cluster.placeOf(at).bridge(), keyFile());
+  }
+
+  private Path keyFile() throws Exception {
+    return Files.writeString(directory.resolve("authkey"), HostProcess.KEY);
+  }
+
+  private static String lastLineOf(String script, Object... arguments) throws Exception {
+    List<String> said = PythonScript.run(PythonScript.newest().orElseThrow(), RELEASED.resolve(script), arguments);
     return said.get(said.size() - 1);
   }
 
@@ -208,15 +252,23 @@ class ReleasedUpgradeIT {
     assertThat(ended.code()).as("%s: %s", command, ended).isZero();
   }
 
+  private static Class<?> protocolIn(ClassLoader released) throws Exception {
+    try {
+      return released.loadClass(Protocol.class.getName());
+    } catch (ClassNotFoundException moved) {
+      return released.loadClass(FORMER_PROTOCOL);
+    }
+  }
+
   private static Package packageOf(Path jar) throws Exception {
     try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      return released.loadClass(RELEASED_PROTOCOL).getPackage();
+      return protocolIn(released).getPackage();
     }
   }
 
   private static int latestProtocolOf(Path jar) throws Exception {
     try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      Class<?> protocol = released.loadClass(RELEASED_PROTOCOL);
+      Class<?> protocol = protocolIn(released);
       return (int) protocol.getMethod("latest").invoke(protocol.getField("OWN").get(null));
     }
   }
