@@ -19,7 +19,6 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
-import io.vertx.ext.web.handler.StaticHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -50,8 +49,6 @@ public final class HttpEntrance {
   private static final int STRANGER_BODY_BYTES = 4 << 10;
   private static final long SWEEP_EVERY_MS = 1_000;
   private static final long CLOSE_MS = 2_000;
-  /** The files of a library have its version in their address, so they never change. */
-  private static final long LIBRARY_AGE_SECONDS = 31_536_000;
 
   private final Host host;
   private final HttpOptions options;
@@ -197,10 +194,7 @@ public final class HttpEntrance {
     }
     page(routes, "/metrics").handler(this::showMetrics);
     api(routes);
-    routes.get("/lib/htm/*").handler(StaticHandler.create("META-INF/resources/_static/htm")
-        .setMaxAgeSeconds(LIBRARY_AGE_SECONDS));
-    routes.route().method(HttpMethod.GET).method(HttpMethod.HEAD).handler(HttpEntrance::askAgain)
-        .handler(StaticHandler.create("io/holdfast/http/page"));
+    routes.route().method(HttpMethod.GET).method(HttpMethod.HEAD).handler(new PageFiles());
     return routes;
   }
 
@@ -259,12 +253,6 @@ public final class HttpEntrance {
 
   private static BodyHandler body(int bytes) {
     return BodyHandler.create(false).setBodyLimit(bytes);
-  }
-
-  /** Browsers may keep the page, but ask whether it has changed: the next host may be another version. */
-  private static void askAgain(RoutingContext request) {
-    request.addHeadersEndHandler(headers -> request.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-cache"));
-    request.next();
   }
 
   private void requireSignedIn(RoutingContext request) {
