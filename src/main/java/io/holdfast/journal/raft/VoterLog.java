@@ -96,6 +96,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   @Override
   public void initialize(RaftServer raft, RaftGroupId group, RaftStorage storage) throws IOException {
+    server.transport().makesDivision(false);
     super.initialize(raft, group, storage);
     getLifeCycle().startAndTransition(this::replaySnapshot, IOException.class);
   }

@@ -132,8 +132,13 @@ public final class VoterServer {
 
   /** Opens the log, or makes one with these voters. Blocks. */
   public void addGroup(List<String> voters) throws IOException {
-    requireSuccess(server.groupManagement(GroupManagementRequest.newAdd(self, server.getId(),
-        requests.incrementAndGet(), RaftGroup.valueOf(GROUP, peers(voters)), false)));
+    transport.makesDivision(transport.division().isEmpty()); // until VoterLog is initialized
+    try {
+      requireSuccess(server.groupManagement(GroupManagementRequest.newAdd(self, server.getId(),
+          requests.incrementAndGet(), RaftGroup.valueOf(GROUP, peers(voters)), false)));
+    } finally {
+      transport.makesDivision(false);
+    }
   }
 
   /** Closes the log. Its files stay. Blocks. */

@@ -97,6 +97,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private Set<String> strangers = Set.of(); // at the latest look; belongs to the watchdog
   private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
+  private volatile boolean makesDivision;
   private volatile boolean closed;
 
   /**
@@ -131,11 +132,16 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     return candidacy;
   }
 
-  /** The log of the server; empty if it follows none. */
+  /** From now on, or no longer, Ratis makes a division: who asks for it meanwhile would have to wait. */
+  void makesDivision(boolean now) {
+    makesDivision = now;
+  }
+
+  /** The log of the server; empty if it follows none yet. Never waits, because event loops ask, too. */
   Optional<RaftServer.Division> division() {
     try {
       Iterator<RaftGroupId> groups = server == null ? Collections.emptyIterator() : server.getGroupIds().iterator();
-      return groups.hasNext() ? Optional.of(server.getDivision(groups.next())) : Optional.empty();
+      return groups.hasNext() && !makesDivision ? Optional.of(server.getDivision(groups.next())) : Optional.empty();
     } catch (IOException none) {
       return Optional.empty();
     }
