@@ -1,8 +1,8 @@
 package io.holdfast.access;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ class UsersFileTest {
   }
 
   private void give(int owner, int group, String mode) throws IOException {
-    assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+    assumeMachine(System.getProperty("user.name").equals("root"), "only root can give files away");
     Files.setAttribute(file(), "unix:uid", owner);
     Files.setAttribute(file(), "unix:gid", group);
     Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString(mode));

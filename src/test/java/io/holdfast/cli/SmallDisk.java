@@ -1,11 +1,12 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Skips.assumeMachine;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /** A disk of a few megabytes in memory, mounted while a test runs; who may not mount one skips the test. */
 final class SmallDisk implements AutoCloseable {
@@ -17,7 +18,7 @@ final class SmallDisk implements AutoCloseable {
 
   static SmallDisk mount(Path at, int megabytes) throws Exception {
     Files.createDirectories(at);
-    Assumptions.assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", at.toString()),
+    assumeMachine(run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", at.toString()),
         "nothing can be mounted here: it takes Linux and root");
     return new SmallDisk(at);
   }

@@ -1,5 +1,6 @@
 package io.holdfast.durability;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -33,15 +34,15 @@ public final class HostNetwork implements AutoCloseable {
 
   /** Skips the test, and says why, where there can be no such network. */
   public static void assumePossible() {
+    assumeTrue(tryTo(List.of("ip", "-V")).isEmpty(), "ip is not installed");
     String name = PREFIX + ProcessHandle.current().pid() + "-try";
     Optional<String> refused = tryTo(List.of("ip", "netns", "add", name));
     if (refused.isEmpty()) {
       refused = tryTo(List.of("ip", "-n", name, "link", "add", "br0", "type", "bridge"));
       tryTo(List.of("ip", "netns", "del", name));
     }
-    String why = refused.orElse("");
-    assumeTrue(refused.isEmpty(), () -> "this test needs network namespaces, so it runs on Linux as root, with ip: "
-        + why);
+    assumeMachine(refused.isEmpty(), "this test needs network namespaces, so it runs on Linux as root: "
+        + refused.orElse(""));
   }
 
   public static HostNetwork open(int hosts) {

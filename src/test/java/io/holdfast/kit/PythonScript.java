@@ -35,6 +35,8 @@ public final class PythonScript {
   private static final int SECONDS = 180;
   /** What unittest prints when a test begins. */
   private static final Pattern TEST = Pattern.compile("^test\\w* \\(\\S+\\)", Pattern.MULTILINE);
+  /** Kept, because it takes seconds to try them all. */
+  private static final Map<Integer, Interpreter> BY_VERSION = new TreeMap<>(Comparator.reverseOrder());
 
   /** How old it may be, and its program. The minor version of the program's name; the lowest when it has none. */
   private record Candidate(int minor, Path program) {
@@ -53,7 +55,7 @@ public final class PythonScript {
 
   /** Empty when there is none. */
   public static Optional<Interpreter> newest() {
-    return chosen().or(() -> candidates().map(PythonScript::tried).flatMap(Optional::stream).findFirst());
+    return installed().stream().findFirst();
   }
 
   /** Those to test with: one of each minor version, the newest first; in a quick run the newest alone. */
@@ -63,11 +65,13 @@ public final class PythonScript {
   }
 
   /** One of each minor version, the newest first. */
-  public static Collection<Interpreter> installed() {
-    Map<Integer, Interpreter> byVersion = new TreeMap<>(Comparator.reverseOrder());
-    chosen().map(Stream::of).orElseGet(() -> candidates().map(PythonScript::tried).flatMap(Optional::stream))
-        .forEach(python -> byVersion.putIfAbsent(python.minor(), python));
-    return byVersion.values();
+  public static synchronized Collection<Interpreter> installed() {
+    if (BY_VERSION.isEmpty()) {
+      chosen().map(Stream::of).orElseGet(() -> candidates().filter(each -> !BY_VERSION.containsKey(each.minor))
+          .map(each -> tried(each.program)).flatMap(Optional::stream))
+          .forEach(python -> BY_VERSION.putIfAbsent(python.minor(), python));
+    }
+    return List.copyOf(BY_VERSION.values());
   }
 
   private static Optional<Interpreter> chosen() {
@@ -77,10 +81,10 @@ public final class PythonScript {
             + " or later; set it to one that does, or not at all")));
   }
 
-  /** Those whose names tell the newest version first. */
-  private static Stream<Path> candidates() {
-    return Stream.concat(onPath(), ofPyenv()).sorted(Comparator.comparingInt(Candidate::minor).reversed())
-        .map(Candidate::program);
+  /** Those whose names tell the newest version first. Those of pyenv come before its shims, which start slowly. */
+  private static Stream<Candidate> candidates() {
+    return Stream.concat(ofPyenv(), onPath()).filter(each -> each.minor == 0 || each.minor >= OLDEST)
+        .sorted(Comparator.comparingInt(Candidate::minor).reversed());
   }
 
   private static Stream<Candidate> onPath() {
@@ -148,7 +152,6 @@ public final class PythonScript {
       throws IOException {
     Map<String, String> all = new TreeMap<>(environment);
     all.put("PYTHONPATH", Path.of("clients", "python").toAbsolutePath().toString());
-    all.put("PYTHONDONTWRITEBYTECODE", "1");
     all.put("PYTHONFAULTHANDLER", "1");
     List<String> arguments = new ArrayList<>(List.of("-W", "error::ResourceWarning", "-m", "unittest"));
     arguments.addAll(List.of(tests));

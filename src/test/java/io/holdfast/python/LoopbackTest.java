@@ -1,7 +1,7 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoopbackTest {
   @Test
   void theNativeTransportDoesNotPaceWhatStaysOnThisMachine() throws Exception {
-    assumeThat(Transport.EPOLL.available()).isTrue();
+    assumeMachine(Transport.EPOLL.available(), "epoll needs Linux");
     assertThat(congestionControl(Transport.EPOLL)).isEqualTo("reno");
   }
 

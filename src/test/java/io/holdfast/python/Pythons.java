@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 final class Pythons {
   private static final int OLDEST = 8;
   private static final long VERSION_S = 60;
+  /** Kept, because it takes seconds to try them all. */
+  private static final Map<Integer, Python> FOUND = new LinkedHashMap<>();
 
   /**
    * An interpreter.
@@ -34,16 +36,15 @@ final class Pythons {
   }
 
   /** One of each minor version from 3.8, the oldest first. Skips the test when there is none. */
-  static List<Python> all() throws Exception {
-    Map<Integer, Python> found = new LinkedHashMap<>();
-    for (String executable : candidates()) {
+  static synchronized List<Python> all() throws Exception {
+    for (String executable : FOUND.isEmpty() ? candidates() : List.<String>of()) {
       Integer minor = minor(executable);
       if (minor != null && minor >= OLDEST) {
-        found.putIfAbsent(minor, new Python(minor, executable));
+        FOUND.putIfAbsent(minor, new Python(minor, executable));
       }
     }
-    assumeTrue(!found.isEmpty(), "no Python 3.8 or later is installed");
-    return found.values().stream().sorted(Comparator.comparing(Python::minor)).toList();
+    assumeTrue(!FOUND.isEmpty(), "no Python 3.8 or later is installed");
+    return FOUND.values().stream().sorted(Comparator.comparing(Python::minor)).toList();
   }
 
   private static List<String> candidates() throws IOException {

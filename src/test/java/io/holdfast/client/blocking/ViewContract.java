@@ -1,8 +1,8 @@
 package io.holdfast.client.blocking;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Empty;
@@ -184,7 +184,7 @@ abstract class ViewContract {
   @ParameterizedTest
   @EnumSource(names = {"WORKER", "VIRTUAL_THREAD"})
   void theViewsWorkInAVerticleThatMayBlock(ThreadingModel model) {
-    assumeTrue(model == ThreadingModel.WORKER || Runtime.version().feature() >= 21, "virtual threads need Java 21");
+    assumeMachine(model == ThreadingModel.WORKER || Runtime.version().feature() >= 21, "virtual threads need Java 21");
     await(vertx.deployVerticle(context -> {
       useEachView(model.name());
       return Future.succeededFuture();
