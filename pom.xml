@@ -37,7 +37,7 @@
     <test.forks>4</test.forks>
     <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
     <it.forks>3</it.forks>
-    <!-- two runs beside each other keep their files apart by this ending -->
+    <!-- the runs of one build keep their reports apart by this ending -->
     <test.lane/>
   </properties>
 
@@ -274,6 +274,12 @@
       <version>1.4.1</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.projectreactor.tools</groupId>
+      <artifactId>blockhound</artifactId>
+      <version>1.0.13.RELEASE</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -371,6 +377,10 @@
           <!-- the same order everywhere, with short classes last: no processor idles beside a long one -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
+          <environmentVariables>
+            <!-- hundreds of Python programs share their compiled modules, outside the sources -->
+            <PYTHONPYCACHEPREFIX>${project.build.directory}/pycache</PYTHONPYCACHEPREFIX>
+          </environmentVariables>
           <systemPropertyVariables>
             <holdfast.jar>${run.jar}</holdfast.jar>
           </systemPropertyVariables>
@@ -404,6 +414,22 @@
                 <argument>src/assembly/DocumentedSources.java</argument>
                 <argument>${project.build.sourceDirectory}</argument>
                 <argument>${documented.sources}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>slowest-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/test/java/io/holdfast/kit/SlowestTests.java</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -64,7 +64,8 @@ class HouseRulesTest {
   @Test
   void noTestDrawsItsOwnSeed() throws IOException {
     Pattern unseeded = Pattern.compile("Random\\(\\)(?<!SecureRandom..)(?<!SystemRandom..)|Math\\.random\\("
-        + "|(?i:seed) = .*(nanoTime|currentTimeMillis|random\\.randrange)\\(");
+        + "|(?i:seed) = .*(nanoTime|currentTimeMillis|random\\.randrange)\\("
+        + "|new \\w*(Random|Network)\\(.*(nanoTime|currentTimeMillis)\\(");
     assertThat(linesThat(unseeded.asPredicate())).as("take the seed from Seeds, seeds.py or seeds.mjs")
         .noneMatch(place -> place.matches(".*/tests?/.*"));
   }
@@ -81,6 +82,20 @@ class HouseRulesTest {
       }
     }
     assertThat(silent).as("tests that need @StartsCluster, on the class or on the method").isEmpty();
+  }
+
+  /** {@code .ci/release} reads that table. */
+  @Test
+  void eachReleaseTestIsListedForAPackage() throws IOException {
+    Set<String> marked = new HashSet<>();
+    for (Path file : sources()) {
+      if (Pattern.compile("(?m)^ *@ReleaseTest$").matcher(Files.readString(file)).find()) {
+        marked.add(file.getFileName().toString().replace(".java", ""));
+      }
+    }
+    String table = Files.readString(Path.of("CONTRIBUTING.md")).lines().filter(line -> line.startsWith("| `"))
+        .collect(Collectors.joining("\n"));
+    assertThat(matches("`(\\w+(?:Test|IT))`", table)).isNotEmpty().containsExactlyInAnyOrderElementsOf(marked);
   }
 
   @Test

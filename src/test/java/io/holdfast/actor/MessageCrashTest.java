@@ -13,6 +13,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -239,7 +240,7 @@ class MessageCrashTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, 40);
+    return IntStream.range(0, TestExtent.of(20, 40, 40));
   }
 
   @ParameterizedTest

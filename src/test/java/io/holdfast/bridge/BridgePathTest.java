@@ -24,7 +24,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -508,7 +508,7 @@ class BridgePathTest extends BridgeHost {
     assertThat(calls.stream().map(Future::result)).isSorted().doesNotHaveDuplicates();
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aHostThatDoesNotAnswerTheHandshakeIsGivenUp() {
     proxy.mute(true);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every listener and client calls the actors of one served host. */
+@LongTest
 class ActorClientsIT {
   @TempDir
   static Path directory;
@@ -195,7 +196,6 @@ class ActorClientsIT {
   // ---------------------------------------------------------------- a deleted actor is removed
 
   /** A watch that waits keeps its actor. These pause, so they meet another actor, whose facts begin at 1 again. */
-  @LongTest
   @Test
   void proxiesAndWatchesGoOnAtTheNextActorOfTheName() throws Exception {
     shop.call("cart/removed", "add", "tea", "1");

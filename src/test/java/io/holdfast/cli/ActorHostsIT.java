@@ -4,7 +4,7 @@ import static io.holdfast.cli.ServedShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors that are called at another host than their first: one that was restored, or one that does not lead. */
-@LongTest
+@ReleaseTest
 class ActorHostsIT {
   @TempDir
   Path directory;

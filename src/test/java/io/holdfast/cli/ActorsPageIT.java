@@ -12,7 +12,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Actors on the dashboard, in a real browser. Each test has its own host, because a failure stays there for long. */
-@LongTest
+@ReleaseTest
 class ActorsPageIT {
   private static final String KEY = "the shared key of this test";
 

@@ -1,11 +1,12 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive, unpacked where its user can write nothing. */
-@LongTest
+@ReleaseTest
 class ArchiveIT {
   /** The user nobody. Only root can become another user; without root, the tests run as the user that they have. */
   private static final String OTHER_USER = "65534";
@@ -152,7 +153,7 @@ class ArchiveIT {
 
   @Test
   void theUnitLetsTheHostReadSecretsOfRootAndDoesNotRestartAfterAWrongSetting() throws Exception {
-    assumeTrue(ROOT, "only root can act as systemd");
+    assumeMachine(ROOT, "only root can act as systemd");
     assumeTrue(Terminal.ofProcess().program("openssl").isPresent(), "openssl is not installed");
     Path etc = Files.createDirectory(directory.resolve("etc"));
     String users = etc.resolve("users.json").toString();

@@ -6,7 +6,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.KeptHost;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast journal export} while the host works. */
-@LongTest
+@ReleaseTest
 class BackupIT {
   private static final int WRITERS = 8;
 

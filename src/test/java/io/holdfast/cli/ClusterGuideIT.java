@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts of a cluster, started by the commands of docs/cluster.md, as an operator and Kubernetes see them. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class ClusterGuideIT {
   private static final Pattern SECTION = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");

@@ -6,8 +6,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.HostProcess;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedQueue;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each worker of docs/consumers.md gets SIGTERM in the middle of a job, finishes it, and ends. */
-@LongTest
+@ReleaseTest
 class ConsumersPageIT {
   private final Vertx vertx = Vertx.vertx();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ReleaseTest
 class DemoIT {
   private static final String OK = "OK 999 of 999 correct, 1 worker killed";
 
@@ -29,7 +30,6 @@ class DemoIT {
         .containsPattern("did job \\d+ instead").containsPattern("java-1 \\d+/s");
   }
 
-  @LongTest
   @Test
   void withoutPythonTheWorkersAreInJava() throws Exception {
     Ended ended = HoldfastProcess.start(directory, Map.of("PATH", directory.toString()), "demo").ended();
@@ -39,7 +39,6 @@ class DemoIT {
     assertThat(String.join("\n", ended.err())).contains("killed java-").doesNotContain("python-1");
   }
 
-  @LongTest
   @Test
   void aPythonThatCannotWorkIsDoneWithout() throws Exception {
     Path python = Files.writeString(directory.resolve("python3"), "#!/bin/sh\nexit 3\n");

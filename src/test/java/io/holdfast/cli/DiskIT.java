@@ -8,7 +8,7 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A served host and its disk: full, read-only, in use, damaged. */
-@LongTest
+@ReleaseTest
 class DiskIT {
   private static final String KEY = "abracadabra";
   private static final String CHUNK = "x".repeat(200_000);

@@ -81,7 +81,7 @@ public final class HoldfastProcess implements AutoCloseable {
     return start(directory, Map.of(), arguments).ended();
   }
 
-  /** Without what Vert.x says about a machine that gives its threads no time, which is no fault of the process. */
+  /** Without Vert.x's reports of blocked threads, which a busy machine causes, too. {@link EventLoopsIT} judges. */
   private static CompletableFuture<List<String>> lines(InputStream stream, BlockingQueue<String> heard) {
     CompletableFuture<List<String>> all = new CompletableFuture<>();
     Thread reader = new Thread(() -> {

@@ -1,11 +1,11 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container image runs, with nothing but its own files. */
+@ReleaseTest
 class ImageIT {
   private static final Path IMAGE = Path.of("target/holdfast-image.tar").toAbsolutePath();
   /**
@@ -39,10 +40,9 @@ class ImageIT {
     assertThat(ended.code()).as("%s", ended).isZero();
   }
 
-  @LongTest
   @Test
   void itServesAndSaysItsVersion() throws Exception {
-    assumeTrue(run(directory, "unshare", "--mount", "chroot", "/", "true").code() == 0,
+    assumeMachine(run(directory, "unshare", "--mount", "chroot", "/", "true").code() == 0,
         "only root can run the image without a container engine");
     require(Path.of("").toAbsolutePath(), "mvn", "-q", "-B", "-Pimage", "-Djib.disableUpdateChecks=true",
         "exec:exec@runtime", "jib:buildTar@image");

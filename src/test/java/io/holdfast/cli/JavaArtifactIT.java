@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import java.io.File;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application gets with the artifact {@code io.holdfast:holdfast}, and what it does not get. */
-@LongTest
+@ReleaseTest
 class JavaArtifactIT {
   private static final Pattern OPTIONAL = Pattern.compile(
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);

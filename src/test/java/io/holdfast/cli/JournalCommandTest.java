@@ -9,7 +9,7 @@ import io.holdfast.host.KeptHost;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@LongTest
+@ReleaseTest
 class JournalCommandTest {
   @TempDir
   Path directory;

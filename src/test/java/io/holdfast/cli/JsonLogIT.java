@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.Program;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a collector gets from {@code holdfast serve}. */
-@LongTest
+@ReleaseTest
 class JsonLogIT {
   private static final String KEY = "the key that clients share";
   private static final String ANAS_KEY = "the-key-of-the-user-ana";

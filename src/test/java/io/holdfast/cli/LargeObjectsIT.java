@@ -8,8 +8,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects that are larger than a frame, or nearly as large as the heap. */
-@LongTest
+@ReleaseTest
 @Timeout(300)
 class LargeObjectsIT {
   private static final String KEY = "a key for these tests";

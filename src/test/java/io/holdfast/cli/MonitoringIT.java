@@ -7,7 +7,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus reads the metrics, and its own tool checks them. */
-@LongTest
+@ReleaseTest
 class MonitoringIT {
   private static final Path EXAMPLES = Path.of("examples/prometheus").toAbsolutePath();
   private static final int CALLS = 20_000;

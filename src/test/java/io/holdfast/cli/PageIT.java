@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.Events;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
 import io.holdfast.value.Value;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** The page in a real browser, on a desk and on a phone, with a real host and Python programs that get stuck. */
-@LongTest
+@ReleaseTest
 @ParameterizedClass(name = "{0} pixels")
 @ValueSource(ints = {1400, 390})
 class PageIT {

@@ -10,7 +10,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.HostOperations.PartitionCopy;
 import io.holdfast.host.HostOperations.PartitionStatus;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with partitions is exported while it works, and imported with another number of them. */
-@LongTest
+@ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
 class PartitionedBackupIT {
   private static final int CARTS = 8;

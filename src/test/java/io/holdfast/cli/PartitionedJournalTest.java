@@ -6,7 +6,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of {@code holdfast journal} with a data directory that has several partitions. */
-@LongTest
+@ReleaseTest
 class PartitionedJournalTest {
   private static final int COUNT = 4;
   private static final PartitionLayout LAYOUT = new PartitionLayout(1, "n", COUNT, 3, 50,

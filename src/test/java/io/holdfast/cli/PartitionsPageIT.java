@@ -11,7 +11,7 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.host.Quota;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.json.JsonObject;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Two real hosts are divided, and one is lost: the commands, the metrics and the dashboard. */
-@LongTest
+@ReleaseTest
 @StartsCluster(electionTimeoutMs = 3_000)
 class PartitionsPageIT {
   private static final String KEY = "the shared key of this test";

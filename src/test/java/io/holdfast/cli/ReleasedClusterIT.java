@@ -19,8 +19,8 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
@@ -49,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
+@ReleaseTest
 @StartsCluster
 class ReleasedClusterIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
@@ -66,13 +67,11 @@ class ReleasedClusterIT {
     await(Future.join(started.stream().map(Vertx::close).toList()), "the end of the cluster");
   }
 
-  @LongTest
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
     open("2fe021ff");
   }
 
-  @LongTest
   @ParameterizedTest
   @ValueSource(strings = {"970a4f76", "6277ddce"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
@@ -129,7 +128,6 @@ class ReleasedClusterIT {
   }
 
   /** The commands of the README of 25e2062, with directories that two hosts have used alone before. */
-  @LongTest
   @Test
   void twoHostsWithAFileShareObjectsAndEitherGoesOnAlone() throws Exception {
     List<String> addresses = List.of(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());

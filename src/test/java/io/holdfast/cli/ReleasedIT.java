@@ -6,6 +6,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class ReleasedIT {
     works("2fe021ff");
   }
 
-  @LongTest
+  @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {

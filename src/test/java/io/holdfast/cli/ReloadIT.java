@@ -1,11 +1,11 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.InputStream;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGHUP and {@code holdfast reload} have a host read its settings again. */
-@LongTest
+@ReleaseTest
 @DisabledOnOs(OS.WINDOWS)
 class ReloadIT {
   @TempDir
@@ -69,7 +69,7 @@ class ReloadIT {
 
   @Test
   void newSettingsApplyWithoutARestartAndWrongOnesDoNot() throws Exception {
-    assumeFalse(isDeafToHangUps(), "SIGHUP is ignored here");
+    assumeMachine(!isDeafToHangUps(), "SIGHUP is ignored here");
     Certificates certificates = new Certificates(directory).own("first").own("second");
     Path certificate = directory.resolve("host.pem");
     Path key = directory.resolve("host.key");

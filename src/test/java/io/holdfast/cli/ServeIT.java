@@ -12,7 +12,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -102,7 +102,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void theFirstStartMakesAKeyForItsOwnerOnlyAndTheNextOneUsesIt() throws Exception {
     String first;
@@ -124,7 +124,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aKeyFileIsReadWithoutItsNewline() throws Exception {
     Files.writeString(directory.resolve("key"), "from a file\n");
@@ -135,7 +135,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void theEnvironmentHoldsAKeyToo() throws Exception {
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "from outside"), "serve",
@@ -157,7 +157,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aHostThatNobodyCouldReachDoesNotStart() throws Exception {
     List<String> serve = new ArrayList<>(HostJvm.command());
@@ -179,7 +179,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void anEntranceThatIsOffIsNull() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "off", "--python", "off", "--http", "off", "--in-memory")) {
@@ -188,7 +188,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aTerminalGetsALinkToThePage() throws Exception {
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_TERMINAL", "1"), "serve",
@@ -200,7 +200,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aStopFailsWhatWaitsAndEndsWithZero() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queue")) {
@@ -218,7 +218,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aStopWhileOthersConnectIsNothingToWarnOf() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--python", "off")) {
@@ -275,7 +275,7 @@ class ServeIT {
     throw new AssertionError("the call should have failed");
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void declaredObjectsAreThereWithTheirOptions() throws Exception {
     Files.writeString(directory.resolve("holdfast.json"),
@@ -295,7 +295,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void anOptionThatWasChangedInPlaceStaysWhenTheHostRestartsWithTheOldDeclaration() throws Exception {
     String[] arguments = {"--bridge", "127.0.0.1:0", "--declare", "mails=limiter,limit=10"};
@@ -309,7 +309,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void classesOfTheUsersOwnAreDeployed() throws Exception {
     Path classes = directory.resolve("classes");
@@ -353,7 +353,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aPlainClassThatDoesNotSayItsStateIsRefusedAsDurable() throws Exception {
     Path classes = directory.resolve("classes");
@@ -377,7 +377,7 @@ class ServeIT {
     assertThat(ended.onlyError()).contains("--deploy", "s=shop.Safe", "mark it @StateVersion(1)");
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aStateThatIsNoLongerWhatWasKeptIsNamed() throws Exception {
     for (String component : List.of("cents", "pounds")) {
@@ -406,7 +406,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aPortThatIsTakenIsNamed() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0")) {
@@ -424,7 +424,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void whatCannotBeDeclaredIsNamed() throws Exception {
     Ended ended = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queu").ended();
@@ -436,7 +436,7 @@ class ServeIT {
     assertThat(ended.onlyError()).contains("maxsiz").contains("maxsize");
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aConstructorThatThrowsIsNamedWithWhatItThrew() throws Exception {
     SourceCode.compile(directory.resolve("classes"), "shop.Shut", """
@@ -458,7 +458,7 @@ class ServeIT {
     assertThat(ended.onlyError()).contains("constructor", "java.lang.UnsupportedOperationException");
   }
 
-  @LongTest
+  @ReleaseTest
   @StartsCluster
   @Test
   void hostsFindEachOtherAsAHazelcastConfigurationSays() throws Exception {
@@ -482,7 +482,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @StartsCluster
   @Test
   void twoServedHostsShareTheirObjects() throws Exception {
@@ -510,7 +510,7 @@ class ServeIT {
     return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "both"), arguments.toArray(new String[0]));
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aClusterFileThatCannotBeReadIsNamed() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
@@ -526,7 +526,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void withACertificateTheBridgeSpeaksTls() throws Exception {
     new Certificates(directory).own("host");
@@ -542,7 +542,7 @@ class ServeIT {
     }
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aCertificateThatIsNoneIsNamed() throws Exception {
     Files.writeString(directory.resolve("certificate.pem"), "no certificate");

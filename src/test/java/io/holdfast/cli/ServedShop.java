@@ -64,13 +64,25 @@ final class ServedShop implements AutoCloseable {
   }
 
   static ServedShop start(Path directory, String... more) throws IOException {
+    return withoutClasses(directory, withClasses(more).toArray(String[]::new));
+  }
+
+  /** @param command runs {@code holdfast} in a way of its own */
+  static ServedShop start(List<String> command, Path directory, String... more) throws IOException {
+    List<String> all = new ArrayList<>(command);
+    all.addAll(List.of("serve", "--bridge", "127.0.0.1:0"));
+    all.addAll(withClasses(more));
+    return new ServedShop(directory, HoldfastProcess.startCommand(directory, WITH_KEY, all));
+  }
+
+  private static List<String> withClasses(String... more) {
     List<String> arguments = new ArrayList<>(List.of("--classpath", Path.of("target/test-classes").toAbsolutePath()
         .toString()));
     for (Class<?> actor : List.of(Shop.CartActor.class, Shop.StockActor.class, TallyActor.class)) {
       arguments.addAll(List.of("--actors", actor.getName()));
     }
     arguments.addAll(List.of(more));
-    return withoutClasses(directory, arguments.toArray(String[]::new));
+    return arguments;
   }
 
   static ServedShop withoutClasses(Path directory, String... more) throws IOException {
@@ -93,7 +105,8 @@ final class ServedShop implements AutoCloseable {
 
   /** Runs a command of the shell at this host. */
   Ended run(String command, String... arguments) throws Exception {
-    List<String> line = new ArrayList<>(List.of(command, "--at", at("bridge")));
+    List<String> line = new ArrayList<>(List.of(command.split(" ")));
+    line.addAll(List.of("--at", at("bridge")));
     line.addAll(List.of(arguments));
     return CommandRun.run(directory, WITH_KEY, line.toArray(String[]::new));
   }
@@ -107,9 +120,8 @@ final class ServedShop implements AutoCloseable {
   HoldfastProcess python(String script, String listener, String part) throws Exception {
     Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
     assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    return HoldfastProcess.startCommand(Path.of("."), Map.of(AuthKey.VARIABLE, KEY, "PYTHONPATH", "clients/python",
-        "PYTHONDONTWRITEBYTECODE", "1"), List.of(python.get().program().toString(), "src/test/python/" + script,
-        at(listener), part));
+    return HoldfastProcess.startCommand(Path.of("."), Map.of(AuthKey.VARIABLE, KEY, "PYTHONPATH", "clients/python"),
+        List.of(python.get().program().toString(), "src/test/python/" + script, at(listener), part));
   }
 
   HoldfastProcess node(String part) throws Exception {
@@ -137,8 +149,12 @@ final class ServedShop implements AutoCloseable {
     return host.ended();
   }
 
-  void stop() throws Exception {
-    host.terminate().ended();
+  Ended stop() throws Exception {
+    return host.terminate().ended();
+  }
+
+  Ended kill() throws Exception {
+    return host.kill().ended();
   }
 
   @Override

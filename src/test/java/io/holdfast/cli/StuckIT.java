@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast top} explains why real programs hang. */
-@LongTest
+@ReleaseTest
 class StuckIT {
   private static final String KEY = "a key for these tests";
 

@@ -3,7 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host with a file of users, its commands and its clients, as they are used. */
-@LongTest
+@ReleaseTest
 class UsersIT {
   @TempDir
   Path directory;

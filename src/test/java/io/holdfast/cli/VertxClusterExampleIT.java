@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The one command of {@code examples/vertx-cluster} prints what its README shows. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class VertxClusterExampleIT {
   private static final Path EXAMPLE = Path.of("examples/vertx-cluster").toAbsolutePath();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both wheels on a machine without Java, as clients/python/README.md says. */
-@LongTest
+@ReleaseTest
 class WheelsIT {
   private static final Path SCRIPT = Path.of("examples/python-manager/moving/install-and-run.sh").toAbsolutePath();
   private static final long DEADLINE_S = 300;

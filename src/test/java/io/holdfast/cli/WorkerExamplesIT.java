@@ -9,8 +9,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Java, in Python and on the command line use the example's workers, each in a process of its own. */
-@LongTest
+@ReleaseTest
 class WorkerExamplesIT {
   private static final Path EXAMPLE = Path.of("examples/thermometers").toAbsolutePath();
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command that runs workers, as an operator uses it. */
-@LongTest
+@ReleaseTest
 class WorkerIT {
   private static final long DEADLINE_S = 60;
 

@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A program that is a node of a cluster and calls the objects of another node. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class ClusterClientTest {
   private static LocalCluster cluster;

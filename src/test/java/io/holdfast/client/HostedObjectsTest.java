@@ -21,7 +21,7 @@ import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -263,7 +263,7 @@ class HostedObjectsTest {
     assertThat(failureOf(created)).isInstanceOf(TooLarge.class).hasMessageContaining("1000");
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aHostKnowsAThousandClassesOfWorkers() throws Exception {
     String[] classes = IntStream.range(0, 1_001).mapToObj(i -> "C" + i).toArray(String[]::new);

@@ -8,7 +8,7 @@ import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of {@code examples/java-actors} on three hosts, under load. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class ActorsInClusterIT {
@@ -63,7 +63,13 @@ class ActorsInClusterIT {
   }
 
   @Test
-  void stockAndCartsAgreeAlthoughLeadersAreKilledAndPaused() throws Exception {
+  void stockAndCartsAgreeAlthoughLeadersFailAndClassesAreReplaced() throws Exception {
+    pauseAndKillLeaders();
+    replaceClassesHostByHostWhileOldAndNewOnesLead();
+    shoppers.audit();
+  }
+
+  private void pauseAndKillLeaders() throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     do {
       shoppers.awaitCalls(1_000);
@@ -78,7 +84,6 @@ class ActorsInClusterIT {
       shoppers.awaitCalls(200);
       killed.start().awaitReady();
     } while (System.nanoTime() < end);
-    shoppers.audit();
   }
 
   private HostProcess leader() {
@@ -89,8 +94,7 @@ class ActorsInClusterIT {
     }
   }
 
-  @Test
-  void classesAreReplacedHostByHostWhileOldAndNewOnesLead() throws Exception {
+  private void replaceClassesHostByHostWhileOldAndNewOnesLead() throws Exception {
     Path second = directory.resolve("second");
     ShopExample.compile(second);
     SourceCode.compile(second, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
@@ -127,7 +131,6 @@ class ActorsInClusterIT {
     assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
     assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
     assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("unavailable");
-    shoppers.audit();
   }
 
   private void replace(HostProcess host, Path classes) throws Exception {

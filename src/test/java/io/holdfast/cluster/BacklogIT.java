@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.IntValue;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts from the launcher, with default settings, hold a queue that is larger than their heap. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 class BacklogIT {
   private static final int JOB_BYTES = 10_000;

@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -7,8 +8,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.SmallDisks;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedCounter;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accidents that the random faults of {@code ClusterFaultsIT} bring about only by chance, one by one. */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
 @StartsCluster
@@ -132,7 +133,7 @@ class ClusterAccidentsIT {
 
   @Test
   void aVoterWithAFullDiskIsNoCopyUntilItHasCaughtUp() throws Exception {
-    assumeTrue(disks.areThere(), "no disk can be mounted");
+    assumeMachine(disks.areThere(), "no disk can be mounted");
     disks.fill(others.get(0).data());
     writeMuch(owner);
     awaitSpare(owner, 0);
@@ -144,7 +145,7 @@ class ClusterAccidentsIT {
 
   @Test
   void aVoterStartsAgainThoughItsDiskWasFullDuringAnElection() throws Exception {
-    assumeTrue(disks.areThere(), "no disk can be mounted");
+    assumeMachine(disks.areThere(), "no disk can be mounted");
     HostProcess full = others.get(0);
     disks.fill(full.data());
     owner.kill();
@@ -157,7 +158,7 @@ class ClusterAccidentsIT {
 
   @Test
   void anOwnerWithAFullDiskHandsOver() throws Exception {
-    assumeTrue(disks.areThere(), "no disk can be mounted");
+    assumeMachine(disks.areThere(), "no disk can be mounted");
     SharedObjects objects = cluster.connect(vertx, others.get(0)); // a handshake has less patience than a call
     disks.fill(owner.data());
     writeMuch(objects);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.cli.Terminal;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast cluster} with real hosts. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster(electionTimeoutMs = 1_500) // the leader changes by commands, and not by load
 class ClusterCommandIT {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.HostNetwork;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedLock;
 import io.vertx.core.Vertx;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts, each behind the firewall of docs/cluster.md. No other port is open but that of the bridge. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class FirewallIT {

@@ -6,7 +6,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class GrownClusterIT {
@@ -64,7 +65,6 @@ class GrownClusterIT {
   }
 
   /** The journal is one that the first version of its format wrote. */
-  @LongTest
   @Test
   void aHostThatWasAloneIsTheFirstOfThreeAndTheLastIsAloneAgain() throws Exception {
     Place founder = cluster.add(3, "--expect", "3").get(0);
@@ -131,7 +131,6 @@ class GrownClusterIT {
   }
 
   /** Ratis would step down, and the host would read all its objects again. */
-  @LongTest
   @Test
   void theOnlyVoterKeepsItsTermThoughItsJvmIsPaused() throws Exception {
     HostProcess only = cluster.add(1, "--expect", "1").get(0).host();
@@ -147,7 +146,6 @@ class GrownClusterIT {
     assertThat(only.log()).containsOnlyOnce("this host owns the objects");
   }
 
-  @LongTest
   @Test
   void dataOfAnotherClusterIsRefused() throws Exception {
     cluster.add(1, "--expect", "1");
@@ -168,7 +166,6 @@ class GrownClusterIT {
     }
   }
 
-  @LongTest
   @Test
   void twoClustersThatMeetWhileTheyServeKeepTheirOwnObjectsAndWarnOnce() throws Exception {
     HostProcess first = cluster.add(1, "--expect", "1").get(0).host();

@@ -9,8 +9,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.http.Program;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts get a new key and a new secret by the table in docs/security.md, while a client works. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class KeyChangeIT {

@@ -9,7 +9,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of {@code examples/java-actors} with 12 partitions, on hosts that the launcher starts. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class PartitionedShopIT {
@@ -34,7 +34,7 @@ class PartitionedShopIT {
   private static final String JAVA_OPTIONS = HostJvm.SHORT_LIVED + " -Xmx256m -Dshop.patience=1"
       + " -Dholdfast.test.electionTimeoutMs=2000 -Dhazelcast.partition.count=13";
   private static final long PAUSE_MS = 200;
-  /** What Vert.x says about a machine that gives its threads no time. */
+  /** What Vert.x says about a machine that gives its threads no time. {@code EventLoopsIT} judges event loops. */
   private static final Pattern OF_MACHINE = Pattern.compile("VertxException: Thread blocked(\n\tat .*)*+");
   /** Not Hazelcast's one line about a member that it has lost: on such a machine it misses heartbeats, and recovers. */
   private static final Pattern TROUBLE = Pattern.compile(

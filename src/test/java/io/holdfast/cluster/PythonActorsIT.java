@@ -10,6 +10,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -115,6 +116,7 @@ class PythonActorsIT {
         "raise_salary", "1000"))).isEqualTo("52000");
   }
 
+  @ReleaseTest
   @Test
   @StartsCluster(electionTimeoutMs = 3_000)
   void onAClusterWithPartitions() throws Exception {
@@ -178,7 +180,7 @@ class PythonActorsIT {
   }
 
   private HoldfastProcess start(Object program, Object... arguments) throws Exception {
-    HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of("PYTHONDONTWRITEBYTECODE", "1",
+    HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of(
         "PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + EXAMPLE),
         Stream.concat(Stream.of(program), Stream.of(arguments)).map(String::valueOf).toList());

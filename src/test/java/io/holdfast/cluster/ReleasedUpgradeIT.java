@@ -14,6 +14,7 @@ import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.Value;
@@ -101,7 +102,7 @@ class ReleasedUpgradeIT {
     assertThat(pending("check", hosts.get(2))).isEqualTo("all work is done");
   }
 
-  @LongTest
+  @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = "6277ddce")
   void hostsOfAnEarlierReleaseAreReplacedThenTheClusterIsDividedAndNoCallFails(String version) throws Exception {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Vertx;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three hosts are replaced by those of the next version, one after the other, while clients use them. The next version
  * is this one with a later protocol, and with a counter whose {@code set} writes a fact that this version cannot read.
  */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class RollingUpgradeIT {

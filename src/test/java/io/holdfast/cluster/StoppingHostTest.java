@@ -11,7 +11,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Every call to a host that stops is answered, and only a call that did not run is said not to have run. */
-@StartsCluster
 class StoppingHostTest {
   private static final int CALLS = 1_000;
 
@@ -49,10 +48,11 @@ class StoppingHostTest {
 
   private static void errorsAreTrue(Host host, SharedObjects client, Supplier<Future<?>> stop) {
     Witness witness = new Witness();
-    await(host.deployPlain("witness", witness), "the witness");
+    String name = "witness-" + host.nodeId();
+    await(host.deployPlain(name, witness), "the witness");
     List<Future<Value>> calls = new ArrayList<>();
     for (int i = 0; i < CALLS; i++) {
-      calls.add(client.call("witness", "run", i));
+      calls.add(client.call(name, "run", i));
     }
     Vertx clock = Vertx.vertx();
     await(LocalCluster.until(clock, "some calls run", Duration.ofSeconds(60), () -> witness.ran.size() > 20), "calls");
@@ -97,23 +97,17 @@ class StoppingHostTest {
     await(away.close(), "the end of the client's Vert.x");
   }
 
+  /** At the end, calls that did not run wait for another owner, in vain. */
+  @ReleaseTest
+  @StartsCluster
   @Test
-  void toOtherNodesOfItsCluster() {
+  void toOtherNodesOfItsClusterAlsoIfItIsTheOwner() {
     try (LocalCluster cluster = new LocalCluster()) {
       Host owner = cluster.host(new HostOptions());
       Host host = cluster.host(new HostOptions());
-      errorsAreTrue(host, await(SharedObjects.connect(owner.vertx()), "a client"), host::stop);
-    }
-  }
-
-  /** Calls that did not run wait for another owner, in vain. */
-  @LongTest
-  @Test
-  void toOtherNodesIfItIsTheOwner() {
-    try (LocalCluster cluster = new LocalCluster()) {
-      Host owner = cluster.host(new HostOptions());
-      Host other = cluster.host(new HostOptions());
-      errorsAreTrue(owner, await(SharedObjects.connect(other.vertx()), "a client"), owner::stop);
+      SharedObjects client = await(SharedObjects.connect(cluster.host(new HostOptions()).vertx()), "a client");
+      errorsAreTrue(host, client, host::stop);
+      errorsAreTrue(owner, client, owner::stop);
     }
   }
 }

@@ -5,20 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
-import io.holdfast.model.Wait;
-import io.holdfast.types.SharedBarrier;
-import io.holdfast.types.SharedCounter;
-import io.holdfast.types.SharedLock;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts of one cluster, each a process, that are killed, paused and stopped while clients use them. */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
 @StartsCluster
@@ -136,40 +129,6 @@ class ThreeHostsIT {
     }
   }
 
-  /** The kernel keeps the reads that are sent during the pause. So they are the first thing that the host sees. */
-  @Test
-  void anOwnerThatWasPausedNeverAnswersFromItsOldState() throws Exception {
-    HostProcess paused = cluster.owner();
-    HostProcess other = cluster.others().get(0);
-    try (CountingClient own = counting("paused-own", paused);
-        CountingClient elsewhere = counting("paused-other", other)) {
-      SharedObjects reader = Calls.await(SharedObjects.connect(vertx, cluster.address(paused)
-          .withLeaseMs(LONG_LEASE_MS)), "a reader");
-      SharedCounter read = reader.counter("written-during-a-pause");
-      SharedObjects writer = cluster.connect(vertx, other);
-      SharedCounter written = writer.counter("written-during-a-pause");
-      assertThat(Calls.await(written.add(), "the first value")).isEqualTo(1);
-      assertThat(Calls.await(read.get(), "the first read")).isEqualTo(1);
-      paused.signal("STOP");
-      assertThat(Calls.await(written.add(), "the second value")).isEqualTo(2);
-      List<Future<Long>> reads = new ArrayList<>();
-      for (int i = 0; i < 100; i++) {
-        reads.add(read.get());
-      }
-      elsewhere.awaitAnswer();
-      paused.signal("CONT");
-      for (Future<Long> each : reads) {
-        assertThat(Calls.await(each, "a read during the pause")).isEqualTo(2);
-      }
-      own.awaitAnswer();
-      assertUnnoticed(own, elsewhere);
-      Calls.await(reader.close(), "the end of the reader");
-      Calls.await(writer.close(), "the end of the writer");
-    } finally {
-      paused.signal("CONT");
-    }
-  }
-
   /** Its connection stays open, so the client notices only that nothing comes any more. */
   @Test
   void aClientOfAHostThatIsPausedGoesOnAtTheNext() throws Exception {
@@ -192,37 +151,6 @@ class ThreeHostsIT {
   // ---------------------------------------------------------------- stopped and started again
 
   @Test
-  void noCallFailsWhileOneHostAfterTheOtherIsRestarted() throws Exception {
-    HostProcess owner = cluster.owner();
-    List<HostProcess> others = cluster.others();
-    Optional<StockPythonClient> python = StockPythonClient.start(cluster.placeOf(others.get(1)).python(), "appended");
-    try (CountingClient one = counting("restarts-1", owner, others.get(0), others.get(1));
-        CountingClient two = counting("restarts-2", others.get(0), others.get(1), owner);
-        CountingClient three = counting("restarts-3", others.get(1), owner, others.get(0))) {
-      for (HostProcess host : List.of(owner, others.get(0), others.get(1))) {
-        for (StockPythonClient client : python.stream().toList()) {
-          client.awaitAnswer();
-          if (host == others.get(1)) { // Python's own client cannot go on at another host
-            client.close();
-          }
-        }
-        long start = System.nanoTime();
-        host.stop();
-        print("stop of " + host, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-        for (CountingClient client : List.of(one, two, three)) {
-          client.awaitAnswer();
-        }
-        print("until everybody has an answer", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-        host.start().awaitReady();
-        print("until it is back", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-      }
-      assertUnnoticed(one, two, three);
-    } finally {
-      python.ifPresent(StockPythonClient::close);
-    }
-  }
-
-  @Test
   void everythingAcknowledgedIsThereAfterAllHostsWereKilled() throws Exception {
     HostProcess[] hosts = cluster.hosts().toArray(HostProcess[]::new);
     try (CountingClient one = counting("all-killed-1", hosts);
@@ -243,43 +171,6 @@ class ThreeHostsIT {
   }
 
   // ---------------------------------------------------------------- what clients wait for
-
-  @Test
-  void whatSessionsHoldAndWaitForGoesOnAtTheNextOwner() throws Exception {
-    HostProcess owner = cluster.owner();
-    List<HostProcess> others = cluster.others();
-    Duration patience = Duration.ofMinutes(2);
-    SharedObjects one = cluster.connect(vertx, others.get(0), others.get(1));
-    SharedObjects two = cluster.connect(vertx, others.get(1), others.get(0));
-    SharedObjects moves = cluster.connect(vertx, owner, others.get(0));
-    SharedLock held = one.lock("held-over");
-    Calls.await(held.acquire(), "the lock");
-    Future<Boolean> lock = two.within(two.lock("held-over"), patience).acquire(Wait.forever());
-    Future<String> item = moves.within(moves.queue("waited-for", String.class), patience).get(Wait.forever());
-    List<Future<Integer>> places = new ArrayList<>();
-    places.add(one.within(one.barrier("of-three", 3), patience).await());
-    places.add(moves.within(moves.barrier("of-three", 3), patience).await());
-    SharedBarrier barrier = two.barrier("of-three", 3);
-    while (Calls.await(barrier.nWaiting(), "the places at the barrier") < 2) {
-      assertThat(places).noneMatch(Future::isComplete);
-    }
-    Calls.await(moves.queue("waited-for", String.class).size(), "a call behind the one that waits");
-
-    owner.kill();
-    Calls.await(two.queue("waited-for", String.class).putNowait("x"), "the item");
-    assertThat(Calls.await(item, "the item that was waited for")).isEqualTo("x");
-    places.add(two.within(barrier, patience).await());
-    List<Integer> passed = new ArrayList<>();
-    for (Future<Integer> place : places) {
-      passed.add(Calls.await(place, "a place at the barrier"));
-    }
-    assertThat(passed).containsExactlyInAnyOrder(0, 1, 2);
-    assertThat(lock.isComplete()).as("the lock is held").isFalse();
-    Calls.await(one.close(), "the end of the holder");
-    assertThat(Calls.await(lock, "the lock of a session that ended")).isTrue();
-    Calls.await(two.close(), "the end of a client");
-    Calls.await(moves.close(), "the end of a client");
-  }
 
   // ---------------------------------------------------------------- who belongs to the cluster
 

@@ -19,7 +19,7 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.host.TestCall;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two JVMs. The one that is killed has no vote, but an object in its memory, and sessions. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class TwoNodesIT {
   private static final String QUEUE = "of-the-other";

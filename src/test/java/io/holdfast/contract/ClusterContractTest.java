@@ -13,7 +13,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.journal.Events;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
 import java.util.Iterator;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Every case of {@code clients/contract} in a cluster, before and after it is divided into partitions. */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @StartsCluster(electionTimeoutMs = 3_000) // an election would repeat reads, which some cases cannot bear

@@ -63,6 +63,20 @@ class GuaranteesPageTest extends ContractHost {
     }
   }
 
+  @Test
+  void theContinuousBuildChecksEachPromise() throws IOException {
+    List<String> run = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (!Files.readString(file).contains("\n@ReleaseTest\n")) {
+          run.add(file.getFileName().toString().replace(".java", ""));
+        }
+      }
+    }
+    assertThat(page().lines().filter(line -> line.startsWith("| **"))).isNotEmpty().allSatisfy(promise ->
+        assertThat(TEST.matcher(promise).results().map(found -> found.group(1))).containsAnyElementsOf(run));
+  }
+
   private static String anchor(MatchResult section) {
     return section.group(1).toLowerCase(Locale.ROOT).replaceAll("[^a-z ]", "").replace(' ', '-');
   }

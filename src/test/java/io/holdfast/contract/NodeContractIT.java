@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,10 +34,10 @@ class NodeContractIT extends ContractHost {
     assertHolds(bridgePort(), "all", 0);
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void everyCaseHoldsWhenConnectionsBreakAndRequestsAreRepeated() throws Exception {
-    LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), System.nanoTime()).open());
+    LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), Seeds.of(1)).open());
     try {
       assertHolds(network.port(), "lossy", SECONDS);
       assertThat(network.broken()).isGreaterThan(100);

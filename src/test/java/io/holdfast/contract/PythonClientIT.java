@@ -7,6 +7,8 @@ import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The tests of the Python client, {@code clients/python/tests}, against a host and a network that breaks connections.
  * They start hosts of their own, too, and kill them.
  */
+@LongTest
 class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
   private static final int SECONDS = 300; // for each test
@@ -41,10 +44,9 @@ class PythonClientIT extends ContractHost {
         "HOLDFAST_TEST_KEY", KEY, "HOLDFAST_COMMAND", command());
   }
 
-  @LongTest
   @Test
   void allTestsPassWithTheNewestPython() throws IOException {
-    LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), System.nanoTime()).open());
+    LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), Seeds.of(1)).open());
     try {
       PythonScript.unittest(pythons().get(0), environment(network.port()), SECONDS, "discover", "-t", "clients/python",
           "-s", "clients/python/tests");
@@ -55,7 +57,6 @@ class PythonClientIT extends ContractHost {
   }
 
   /** Also what its users see: the example, the guide, and their own annotations. */
-  @LongTest
   @Test
   void itsTypesAreRight() throws IOException {
     PythonPackage mypy = PythonPackage.install("mypy");
@@ -67,7 +68,7 @@ class PythonClientIT extends ContractHost {
         "tests.test_types");
   }
 
-  @LongTest
+  @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"gevent", "numpy"})
   void itWorksWith(String name) throws IOException {
@@ -77,7 +78,7 @@ class PythonClientIT extends ContractHost {
     PythonScript.unittest(other.python(), environment, SECONDS, "tests.test_" + name);
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void theGuideIsRightAboutFastApiAndPytest() throws IOException {
     PythonPackage others = PythonPackage.install("fastapi", "uvicorn", "httpx", "pytest");
@@ -86,7 +87,7 @@ class PythonClientIT extends ContractHost {
   }
 
   /** Until 3.12.4, a process ran its finalizers before its threads had ended. Early 3.12 starts no thread by then. */
-  @LongTest
+  @ReleaseTest
   @Test
   void aSessionEndsLastInOlderPythonsToo() throws IOException {
     for (PythonScript.Interpreter python : pythons()) {
@@ -96,6 +97,7 @@ class PythonClientIT extends ContractHost {
     }
   }
 
+  @ReleaseTest
   @Test
   void itsReferenceIsFreshOnEveryPython() throws IOException {
     for (PythonScript.Interpreter python : pythons()) {
@@ -104,6 +106,7 @@ class PythonClientIT extends ContractHost {
   }
 
   /** Without the tests that say the same on each version. */
+  @ReleaseTest
   @Test
   void theOldestPythonUsesObjectsInTheSameWay() throws IOException {
     List<PythonScript.Interpreter> pythons = pythons();

@@ -9,7 +9,7 @@ import io.holdfast.client.WatchEvent.Changed;
 import io.holdfast.client.WatchEvent.Gap;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
@@ -232,7 +232,7 @@ class WatchContractTest extends ContractHost {
     assertThat(reported.get()).hasMessage("of the handler");
   }
 
-  @LongTest
+  @ReleaseTest
   @ParameterizedTest
   @EnumSource
   void manyWatchersOfABusyObjectSeeItsFactsInOrderOrAGap(Entrance entrance) {

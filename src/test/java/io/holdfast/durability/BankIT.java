@@ -9,8 +9,8 @@ import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestExtent;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sixteen clients in three languages move money while the owner of a cluster is killed or cut off, for
  * {@code holdfast.crash.seconds}. Nobody ever sees another sum.
  */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class BankIT {
   private static final int ACCOUNTS = 100;

@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
-import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.durability.ThreeHosts.Fault;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,15 +24,16 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three hosts are one to their clients, whatever happens to them and to the network between them. A run
- * lasts until each kind of fault has happened.
+ * Three hosts are one to their clients, whatever happens to them and to the network between them. There are at least
+ * two runs: sessions outlast the faults of one, and end in those of the other. Each kind of fault happens in one of
+ * them, and in a full run in both.
  *
  * <p>System properties: {@code holdfast.crash.seconds}, the least time; {@code holdfast.crash.seed}, for another seed;
  * {@code holdfast.crash.faults}, such as {@code FULL,KILLED}, instead of all.
  */
 @StartsCluster
 class ClusterFaultsIT {
-  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 180));
+  private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 360));
   private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));
   private static final Set<Fault> FAULTS = Stream.of(System.getProperty("holdfast.crash.faults", "").split(","))
       .filter(name -> !name.isEmpty()).map(Fault::valueOf).collect(Collectors.toSet());
@@ -47,29 +49,36 @@ class ClusterFaultsIT {
     HostNetwork.assumePossible();
   }
 
-  @LongTest
   @Test
   void clientsOfThreeHostsSeeOneThatNeverForgets() throws Exception {
-    Kind threeHosts = (vertx, data, arguments, random, log) -> {
-      hosts = new ThreeHosts(data, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS);
+    long runs = Math.max(2, (SECONDS + SECONDS_OF_A_RUN - 1) / SECONDS_OF_A_RUN);
+    for (int i = 0; i < runs; i++) {
+      run(i, SECONDS * 1_000 / runs);
+    }
+  }
+
+  private void run(int number, long ms) throws Exception {
+    Path data = Files.createDirectory(directory.resolve("run-" + number));
+    long seed = SEED + number; // it also decides what is special about the run
+    boolean keeps = seed % 2 == 0; // else faults outlast leases, so that hosts end sessions and free their locks
+    List<String> serve = new ArrayList<>();
+    if ((seed + 1) % 4 < 2) { // hosts that were away then get snapshots instead of the log, and queues are on disk
+      serve.addAll(List.of("--config", Files.writeString(data.resolve("often.json"), """
+          {"journal": {"snapshotBytes": 20000, "spillBytes": 1}}
+          """).toString()));
+    }
+    List<Fault> kinds = new ArrayList<>(List.of(Fault.values()));
+    Collections.shuffle(kinds, new Random(SEED));
+    Predicate<Fault> isOwed = kind -> TestExtent.isFull() || !FAULTS.isEmpty()
+        || kinds.indexOf(kind) % 2 == number % 2;
+    Kind threeHosts = (vertx, files, arguments, random, log) -> {
+      hosts = new ThreeHosts(files, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS, isOwed);
       return hosts;
     };
-    for (int i = 0; i * SECONDS_OF_A_RUN < SECONDS; i++) {
-      long seconds = Math.min(SECONDS_OF_A_RUN, SECONDS - i * SECONDS_OF_A_RUN);
-      Path data = Files.createDirectory(directory.resolve("run-" + i));
-      long seed = SEED + i; // it also decides what is special about the run
-      List<String> serve = new ArrayList<>();
-      if (seed % 2 == 0) { // hosts that were away then get snapshots instead of the log, and queues are on disk
-        serve.addAll(List.of("--config", Files.writeString(data.resolve("often.json"), """
-            {"journal": {"snapshotBytes": 20000, "spillBytes": 1}}
-            """).toString()));
-      }
-      boolean keeps = seed % 4 < 2; // else faults outlast leases, so that hosts end sessions and free their locks
-      Plan plan = new Plan(seed, data, serve, seconds * 1_000, Integer.MAX_VALUE, threeHosts,
-          keeps ? CrashRun.LONG_LEASE_MS : SHORT_LEASE_MS, keeps);
-      Report report = CrashRun.run(plan);
-      CrashIT.assertNothingIsWrong(plan, report);
-      assertThat(hosts.metFaults()).as("the faults of seed %d", seed).isNotEmpty().containsAll(hosts.possibleFaults());
-    }
+    Plan plan = new Plan(seed, data, serve, ms, Integer.MAX_VALUE, threeHosts,
+        keeps ? CrashRun.LONG_LEASE_MS : SHORT_LEASE_MS, keeps);
+    CrashIT.assertNothingIsWrong(plan, CrashRun.run(plan));
+    assertThat(hosts.metFaults()).as("the faults of seed %d", seed).isNotEmpty()
+        .containsAll(hosts.possibleFaults().stream().filter(isOwed).toList());
   }
 }

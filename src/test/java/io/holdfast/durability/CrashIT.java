@@ -6,6 +6,7 @@ import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
@@ -83,6 +84,7 @@ class CrashIT {
     assertThat(kills).as("kills in %d s", seconds).isGreaterThanOrEqualTo((int) seconds / 20);
   }
 
+  @ReleaseTest
   @Test
   void aHostThatIsLeftAloneIsRight() throws Exception {
     Plan plan = plan(TestExtent.of(3_000, 5_000), 0, KILLED, true);
@@ -91,6 +93,7 @@ class CrashIT {
     assertThat(report.answered()).isGreaterThan(500);
   }
 
+  @ReleaseTest
   @Test
   void aHostThatIsOutOfReachNowAndThenIsRight() throws Exception {
     Plan plan = plan(60_000, 12, CUT_OFF, true);
@@ -99,6 +102,7 @@ class CrashIT {
     assertThat(report.kills()).isGreaterThanOrEqualTo(2);
   }
 
+  @ReleaseTest
   @Test
   void aHostThatForgetsIsFoundOut() throws Exception {
     Report report = CrashRun.run(plan(30_000, 1, KILLED, false));

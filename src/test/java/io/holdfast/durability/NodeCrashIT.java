@@ -3,7 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Node go on by themselves when their host is killed. Nothing acknowledged is lost or runs twice. */
-@LongTest
+@ReleaseTest
 class NodeCrashIT {
   private static final int KILLS = Integer.getInteger("holdfast.node.kills", TestExtent.of(1, 2));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.ScheduledJob;
@@ -50,7 +50,7 @@ class ScheduleCrashIT {
     return programs;
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void aJobRunsOnceEachTimeThoughItsHostIsKilledAtThatMoment() throws Exception {
     Vertx vertx = Vertx.vertx();

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,6 +58,7 @@ final class ThreeHosts implements Victim {
   /** Hosts that took each other for dead have met again after this. */
   private static final long CALM_NS = TimeUnit.SECONDS.toNanos(15);
   private static final Set<Fault> LEAVE_THE_NETWORK_ALONE = Set.of(Fault.KILLED, Fault.STOPPED, Fault.FULL);
+  /** A paused host says that, too. {@code EventLoopsIT} judges whether event loops block. */
   private static final String BUSY_MACHINE = "has been blocked for";
   private static final String VOTE_FILE = "journal/raft/686f6c64-6661-7374-0000-000000000000/current/raft-meta";
   private static final String OWNS = "this host owns the objects";
@@ -424,15 +426,16 @@ final class ThreeHosts implements Victim {
   // ---------------------------------------------------------------- clients
 
   /**
-   * Adds clients of other kinds, and looks whether the cluster serves during a fault. Each kind of fault happens.
+   * Adds clients of other kinds, and looks whether the cluster serves during a fault.
    *
    * @param kinds the faults that any host may meet; empty for all
+   * @param isOwed which of them must happen
    */
-  ThreeHosts withOnlookers(Vertx vertx, Set<Fault> kinds) throws IOException {
+  ThreeHosts withOnlookers(Vertx vertx, Set<Fault> kinds, Predicate<Fault> isOwed) throws IOException {
     if (!kinds.isEmpty()) {
       possible.retainAll(kinds);
     }
-    owed.addAll(possible);
+    possible.stream().filter(isOwed).forEach(owed::add);
     Collections.shuffle(owed, random);
     onlookers = new Onlookers(vertx, network, directory, log);
     return this;

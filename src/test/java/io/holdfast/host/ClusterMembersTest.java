@@ -11,7 +11,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.host.hazelcast.ClusterMembers;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hosts that find each other, but do not belong together. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class ClusterMembersTest {
   private static final List<Vertx> STARTED = new ArrayList<>();

@@ -23,6 +23,7 @@ import io.holdfast.host.link.Outbox;
 import io.holdfast.host.link.RemoteNode;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Two hosts, a node that only calls, and a Vert.x instance without Holdfast, in one cluster. */
+@LongTest
 @StartsCluster
 class ClusterTest {
   private static final LocalCluster CLUSTER = new LocalCluster();

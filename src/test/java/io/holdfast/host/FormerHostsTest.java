@@ -10,7 +10,7 @@ import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.hazelcast.ClusterConfig;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Hosts without a log, as {@code serve --cluster FILE} starts them. */
+@ReleaseTest
 @StartsCluster
 class FormerHostsTest {
   private static final String LOOPBACK = "127.0.0.1";
@@ -68,7 +69,6 @@ class FormerHostsTest {
     return vertx;
   }
 
-  @LongTest
   @Test
   void aHostTakesOnlyItsOwnObjectsAndSessionsWithIt() {
     Host first = host();

@@ -3,7 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** A voter without room on its disk does not claim to be a copy. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class FullVoterTest {
   @Test

@@ -2,13 +2,13 @@ package io.holdfast.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-@LongTest
+@ReleaseTest
 class HeapGuardIT {
 
   @Test

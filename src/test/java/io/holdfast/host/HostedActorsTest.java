@@ -21,7 +21,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.session.Session;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Overview;
@@ -319,8 +319,8 @@ class HostedActorsTest {
     assertThatThrownBy(() -> await(tea.reserved())).isInstanceOf(Unavailable.class);
   }
 
+  @ReleaseTest
   @Test
-  @LongTest
   void callsOfOneThreadKeepTheirOrderWhileManyActorsAreLoadedAndUnloaded() {
     int actors = 40_000; // more than two event loops keep loaded
     for (int round = 1; round <= 2; round++) {

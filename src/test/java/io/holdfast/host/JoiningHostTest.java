@@ -3,7 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.host.LocalCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A host hears what the other members are before it serves, or begins a cluster of its own. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class JoiningHostTest {
   /** More than a member without Holdfast is waited for. */

@@ -13,7 +13,7 @@ import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is exported and imported is an equal host; what is no export is refused as a whole. */
-@LongTest
+@ReleaseTest
 class JournalExportTest {
   @TempDir
   Path directory;

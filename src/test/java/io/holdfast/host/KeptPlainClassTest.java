@@ -9,7 +9,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Default;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.StateForm;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects of plain classes over restarts of their host, with a journal on the disk. */
-@LongTest
+@ReleaseTest
 class KeptPlainClassTest {
 
   /** The class as it was first written. */

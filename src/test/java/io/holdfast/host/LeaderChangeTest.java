@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -18,60 +18,74 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** What a host keeps, answers and reports when it becomes the leader or a follower. */
-@LongTest
+@ReleaseTest
 @StartsCluster
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LeaderChangeTest {
+  private static final LocalCluster CLUSTER = new LocalCluster();
+  private static final AtomicLong ROOM_OF_SECOND = new AtomicLong(1L << 40);
+  private static Host first;
+  private static Host second;
+
+  @BeforeAll
+  static void start() {
+    first = CLUSTER.voter(new HostOptions().setExpectedVoters(1));
+    second = CLUSTER.voter(new HostOptions(), ROOM_OF_SECOND::get);
+  }
+
+  @AfterAll
+  static void stop() {
+    CLUSTER.close();
+  }
+
+  @Order(1)
   @Test
-  void theObjectsOfALeaderThatStepsDownWhileClientsWriteAreCollected() throws Exception {
-    try (LocalCluster cluster = new LocalCluster()) {
-      Host leader = cluster.voter(new HostOptions().setExpectedVoters(1));
-      Host second = cluster.voter(new HostOptions());
-      await(leader.create("queue", "jobs", DictValue.of()), "a queue");
-      SharedObjects client = await(SharedObjects.connect(leader.vertx()), "a client");
-      await(client.queue("jobs").put(Value.of("the first job")), "a job");
-      WeakReference<Object> old = new WeakReference<>(part(leader, LocalObjects.class).running("jobs").runtime());
-      await(second.stop(), "the loss of the quorum");
-      client.queue("jobs").put(Value.of("a job that finds no quorum"));
-      until(leader, "it steps down", () -> !leader.has("jobs"));
-      long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      while (!old.refersTo(null) && System.nanoTime() - end < 0) {
-        System.gc();
-      }
-      assertThat(old.refersTo(null)).as("the queue of the former term is collected").isTrue();
-    }
+  void aFollowerReportsItsOwnDisk() {
+    SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    second.metrics().bindTo(metrics);
+    ROOM_OF_SECOND.set(1L << 35);
+    until(second, "the gauge falls", () ->
+        metrics.get("holdfast.journal.disk.free.bytes").gauge().value() == ROOM_OF_SECOND.get());
   }
 
   /** The router asks the directory after it has found no object that may run, and a term may begin in between. */
+  @Order(2)
   @Test
   void aCallThatMissedItsObjectJustBeforeTheTermBeganIsNotToldThatThereIsNone() throws Exception {
-    try (LocalCluster cluster = new LocalCluster()) {
-      Host first = cluster.voter(new HostOptions().setExpectedVoters(1));
-      Host next = cluster.voter(new HostOptions());
-      await(first.create("counter", "hits", DictValue.of()), "a counter");
-      await(first.handOver(), "a hand-over");
-      await(TestCall.call(next, "hits", "add", 1), "a call at the next leader");
-      until(next, "it knows all names", () -> TestCall.call(next, "nothing", "get").failed());
-      TestCall late = new TestCall("hits", "add", Caller.anonymous(), Call.NO_DEADLINE, 1);
-      part(next, Directory.class).call(late);
-      assertThat(await(late.answer(), "the late call")).isEqualTo(Value.of(2));
-    }
+    await(first.create("counter", "hits", DictValue.of()), "a counter");
+    await(first.handOver(), "a hand-over");
+    await(TestCall.call(second, "hits", "add", 1), "a call at the next leader");
+    until(second, "it knows all names", () -> TestCall.call(second, "nothing", "get").failed());
+    TestCall late = new TestCall("hits", "add", Caller.anonymous(), Call.NO_DEADLINE, 1);
+    part(second, Directory.class).call(late);
+    assertThat(await(late.answer(), "the late call")).isEqualTo(Value.of(2));
   }
 
+  /** The last, because it takes the quorum away. */
+  @Order(3)
   @Test
-  void aFollowerReportsItsOwnDisk() {
-    try (LocalCluster cluster = new LocalCluster()) {
-      AtomicLong room = new AtomicLong(1L << 40);
-      cluster.voter(new HostOptions().setExpectedVoters(1));
-      Host follower = cluster.voter(new HostOptions(), room::get);
-      SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-      follower.metrics().bindTo(metrics);
-      room.set(1L << 30);
-      until(follower, "the gauge falls", () ->
-          metrics.get("holdfast.journal.disk.free.bytes").gauge().value() == room.get());
+  void theObjectsOfALeaderThatStepsDownWhileClientsWriteAreCollected() throws Exception {
+    await(first.create("queue", "jobs", DictValue.of()), "a queue");
+    Host leader = first.has("jobs") ? first : second;
+    SharedObjects client = await(SharedObjects.connect(leader.vertx()), "a client");
+    await(client.queue("jobs").put(Value.of("the first job")), "a job");
+    WeakReference<Object> old = new WeakReference<>(part(leader, LocalObjects.class).running("jobs").runtime());
+    await((leader == first ? second : first).stop(), "the loss of the quorum");
+    client.queue("jobs").put(Value.of("a job that finds no quorum"));
+    until(leader, "it steps down", () -> !leader.has("jobs"));
+    long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+    while (!old.refersTo(null) && System.nanoTime() - end < 0) {
+      System.gc();
     }
+    assertThat(old.refersTo(null)).as("the queue of the former term is collected").isTrue();
   }
 
   private static <T> T part(Host host, Class<T> type) throws IllegalAccessException {

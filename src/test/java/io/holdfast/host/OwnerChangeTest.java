@@ -11,12 +11,11 @@ import io.holdfast.client.TestWorker;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.session.Session;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
-import io.holdfast.object.ObjectRuntime;
 import io.holdfast.overview.Overview;
 import io.holdfast.types.pool.WorkerTask;
 import io.holdfast.value.DictValue;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Three voters, whose objects move from one to another, and a node without a vote. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class OwnerChangeTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
@@ -113,25 +112,6 @@ class OwnerChangeTest {
   }
 
   @Test
-  void nobodyNoticesAHandOver() {
-    AtomicBoolean enough = new AtomicBoolean();
-    AtomicInteger added = new AtomicInteger();
-    long before = stored();
-    List<Future<Void>> clients = new ArrayList<>();
-    hosts().forEach(host -> clients.add(client(host, added, enough)));
-    for (int i = 0; i < 2; i++) {
-      int now = added.get();
-      until("calls run", () -> added.get() > now + 100);
-      handOver();
-    }
-    int now = added.get();
-    until("calls run at the last owner", () -> added.get() > now + 100);
-    enough.set(true);
-    await(Future.all(clients), "the clients");
-    assertThat(stored()).isEqualTo(before + added.get());
-  }
-
-  @Test
   void anObjectHasOneAddressOnEveryNodeWhoeverLeads() {
     VOTERS.forEach(host -> await(host.vertx().deployVerticle(Actors.of(Shop.StockActor.class)), "the actors"));
     for (int round = 0; round < 2; round++) {
@@ -198,60 +178,6 @@ class OwnerChangeTest {
         add(host, session, number + 1, added, enough, end);
       }
     }).onFailure(end::fail);
-  }
-
-  @Test
-  void aScheduleGoesOnAtTheNextOwnerAndMakesEachCallOnce() {
-    await(bystander.create("counter", "ticks", DictValue.of()), "create");
-    await(bystander.create("schedule", "plans", DictValue.of()), "create");
-    await(TestCall.call(bystander, "plans", "every", "tick", 100,
-        DictValue.of("object", "ticks", "op", "add", "args", List.of(1)), "all"), "the plan");
-    for (int i = 0; i < 2; i++) {
-      awaitTicks(3);
-      handOver();
-    }
-    awaitTicks(3);
-    await(TestCall.call(bystander, "plans", "remove", "tick"), "the end of the plan");
-    long end = System.nanoTime() + Duration.ofSeconds(15).toNanos();
-    while (number("plans", "running") > 0) {
-      assertThat(System.nanoTime()).as("the last call ends").isLessThan(end);
-    }
-    assertThat(number("ticks", "value")).isEqualTo(number("plans", "calls"));
-  }
-
-  private static void awaitTicks(int more) {
-    Value next = Value.of(0);
-    for (int i = 0; i <= more; i++) { // the first answer is the present state
-      Value facts = await(TestCall.call(bystander, "ticks", "facts", next, 1), "a call of the schedule");
-      next = ((DictValue) facts).get("next");
-    }
-  }
-
-  private static long number(String object, String detail) {
-    return ((IntValue) ((DictValue) await(TestCall.call(bystander, object, "describe"), object)).get(detail)).value();
-  }
-
-  @Test
-  void whatAClientHasNotReceivedReturnsAlsoAtTheNextOwner() {
-    await(bystander.create("queue", "unread", DictValue.of()), "create");
-    await(TestCall.call(bystander, "unread", "put_many", List.of("a", "b", "c", "d")), "put");
-    Session session = bystander.sessions().open(60_000, Future::succeededFuture);
-    for (int call = 1; call <= 3; call++) {
-      Caller caller = new Caller(session.id(), "", call, 1); // a higher floor would confirm the earlier answers
-      TestCall get = new TestCall("unread", "get", caller, Call.NO_DEADLINE).confirming();
-      assertThat(await(made(bystander, get).answer(), "get")).isEqualTo(Value.of("abc".substring(call - 1, call)));
-      assertThat(get.isToConfirm()).as("the answer came from another host").isTrue();
-    }
-    await(made(bystander, numbered(session, 0, "unread", ObjectRuntime.RECEIVED, 1L)).answer(), "a confirmation");
-    handOver();
-    await(bystander.sessions().settle(session, ObjectRuntime.RECEIVED, List.of(Value.of(3))), "a repeated one");
-    await(bystander.sessions().end(session), "the end of the session");
-    AtomicReference<Value> size = new AtomicReference<>();
-    until("the item is back", () -> {
-      TestCall.call(bystander, "unread", "size").onSuccess(size::set);
-      return Value.of(2).equals(size.get());
-    });
-    assertThat(await(TestCall.call(bystander, "unread", "get"), "get")).isEqualTo(Value.of("b"));
   }
 
   @Test

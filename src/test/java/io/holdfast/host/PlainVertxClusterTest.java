@@ -15,7 +15,7 @@ import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Hosts that verticles start on clustered Vert.x instances which know nothing of Holdfast. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class PlainVertxClusterTest {
   private static final String LOOPBACK = "127.0.0.1";

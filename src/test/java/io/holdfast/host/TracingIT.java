@@ -9,8 +9,8 @@ import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedQueue;
 import io.opentelemetry.api.common.AttributeKey;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@LongTest
+@ReleaseTest
 class TracingIT {
   private static final String KEY = "the key of traced clients";
   private static final String TRACE = "0123456789abcdef0123456789abcdef";

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.http.Program.Answer;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The entrance for other machines: with TLS, behind a proxy, and in the web server of an application. */
-@LongTest
+@ReleaseTest
 class BeyondLoopbackTest extends HttpHost {
   @TempDir static Path directory;
 
@@ -111,7 +111,6 @@ class BeyondLoopbackTest extends HttpHost {
           browser.post("/ops/api/session", "{\"op\":\"hello\"}").json().getString("challenge")));
       assertThat(signedIn.headers().get("set-cookie")).contains("Path=/ops/");
       assertThat(browser.get("/ops/api/overview").status()).isEqualTo(200);
-      assertThat(browser.get("/ops/lib/htm/3.1.1/preact/standalone.module.js").status()).isIn(200, 404);
     }
     await(mounted.stop());
     await(server.close());

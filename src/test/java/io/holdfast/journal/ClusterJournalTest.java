@@ -1,8 +1,8 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -18,7 +18,7 @@ import io.holdfast.journal.raft.HandOver;
 import io.holdfast.journal.raft.RatisHeap;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Several voters in one JVM, without hosts around them. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class ClusterJournalTest {
   private static final long DEADLINE_S = 60;
@@ -122,7 +122,7 @@ class ClusterJournalTest {
   /** A disk of its own, which a test can fill. */
   private Path smallDisk() throws Exception {
     Path disk = Files.createDirectory(directory.resolve("small-" + disks.size()));
-    assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + DISK_BYTES, "none", disk.toString()),
+    assumeMachine(run("mount", "-t", "tmpfs", "-o", "size=" + DISK_BYTES, "none", disk.toString()),
         "this test needs Linux and the right to mount a disk");
     disks.add(disk);
     return disk;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryReplica.Diary;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +55,7 @@ class DiskJournalTest extends JournalOnDisk {
     assertThat(back.diaries.get(1L).said).containsExactly("ann 1", long5, "after");
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void numbersGoOnAboveAllThatWereGivenThoughTheClockIsSetBack() {
     DiskJournal journal = start(new MemoryReplica());
@@ -141,8 +141,8 @@ class DiskJournalTest extends JournalOnDisk {
         + "that it has not shortened itself").isEqualTo(diary.factNumber);
   }
 
+  @ReleaseTest
   @Test
-  @LongTest
   void whatAnEarlierRunDidNotGetRoundToDeletingIsDeleted() throws IOException {
     MemoryReplica replica = new MemoryReplica();
     for (int run = 1; run <= 3; run++) {
@@ -305,8 +305,8 @@ class DiskJournalTest extends JournalOnDisk {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made))).isEqualTo("rwx------");
   }
 
+  @ReleaseTest
   @Test
-  @LongTest
   void manyShortRunsMakeNoLogWithoutEnd() throws IOException {
     JournalOptions small = options().setSnapshotBytes(100_000).setSnapshotRecords(1_000_000);
     MemoryReplica replica = new MemoryReplica();

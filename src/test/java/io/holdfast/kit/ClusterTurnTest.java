@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@LongTest
 @StartsCluster
 class ClusterTurnTest {
   /** Another JVM that runs tests. */

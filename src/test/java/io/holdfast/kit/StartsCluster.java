@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test, or a class of them, that starts a cluster. Such tests run one at a time, also in different JVMs, because
- * clusters that compete for the processors hold elections that no test asked for. By the tag, the continuous build
- * gives them a JVM of their own, so that no other JVM waits for them.
+ * A long test, or a class of them, that starts a cluster. Such tests run one at a time, also in different JVMs, because
+ * clusters that compete for the processors hold elections that no test asked for. By the tag, {@code .ci/run} and
+ * {@code .ci/release} run them with nothing beside them.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
+@LongTest
 @Tag("cluster")
 @ExtendWith(ClusterTurn.class)
 public @interface StartsCluster {

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>{@code quick}, the default: a few minutes' worth, enough to find a mistake before a commit
- *   <li>{@code long}: every test, as the continuous build wants it, on the oldest and the newest Python
+ *   <li>{@code long}: every test, on the oldest and the newest Python
  *   <li>{@code full}: also more samples, and every version of Python that is installed
  * </ul>
  */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import com.fasterxml.jackson.core.JsonParser;
 import com.sun.management.ThreadMXBean;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.Hashing;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Small pickles that stand for much: what they stand for is refused, or kept as small as it came. */
-@LongTest
+@ReleaseTest
 class PickleBombsTest {
   private static final int A_MILLION = 1_000_000;
   private static final Duration SOON = Duration.ofMinutes(1);

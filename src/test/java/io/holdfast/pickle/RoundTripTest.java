@@ -3,9 +3,9 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More than seventy varied objects of every Python here, through values and back: Python finds them equal. */
-@LongTest
+@ReleaseTest
 class RoundTripTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "pickles.py");
   private static final Pattern TOTAL = Pattern.compile("\\d+ of (\\d+) came back equal");

@@ -29,7 +29,6 @@ final class AttachedWorkers implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(python, WORKER.toString(), code, "--at", host.at(), "--authkey-file",
         host.keyFile(), "--processes", String.valueOf(processes)).directory(directory.toFile())
         .redirectError(ProcessBuilder.Redirect.INHERIT);
-    builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
     AttachedWorkers workers = new AttachedWorkers(builder.start());
     BufferedReader said = workers.process.inputReader();
     int all = processes + (code.contains(":") ? 1 : processes);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ class ConformanceIT {
   }
 
   /** The same with {@code holdfast.Manager} in place of {@code SyncManager}. */
+  @ReleaseTest
   @Test
   void everyTestPassesWithHoldfastsOwnClient() throws Exception {
     List<Python> pythons = Pythons.all();
@@ -94,6 +96,7 @@ class ConformanceIT {
     return pythons.get(pythons.size() - 1);
   }
 
+  @ReleaseTest
   @TestFactory
   List<DynamicTest> everyTestThatRunsCodePassesWithAWorker() throws Exception {
     Python newest = newest();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.StockClient.Answer;
 import io.holdfast.value.DictValue;
@@ -16,7 +16,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Stock Python clients of a host that the rest of its cluster took for lost. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class CutOffClientTest {
   @Test

@@ -2,8 +2,8 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock programs use iterators, numpy's numbers, pandas' series and proxies of proxies as with CPython's server. */
-@LongTest
+@ReleaseTest
 class EverydayValuesIT {
   private static final String SCRIPT = Path.of("src/test/python/everyday_values.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 120;

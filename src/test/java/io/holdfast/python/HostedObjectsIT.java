@@ -9,7 +9,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.wire.AuthProof;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of every kind meet the same object, which lives in a Python worker. */
-@LongTest
+@ReleaseTest
 class HostedObjectsIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several clients fill a small heap with large values, through both entrances, and then take all of them out. */
-@LongTest
+@ReleaseTest
 class LargeValuesIT {
   /** Another one: {@code -Dholdfast.large.heap=200m}. */
   private static final String HEAP = System.getProperty("holdfast.large.heap", "100m");

@@ -2,7 +2,7 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random operations of stock proxies on a served host and on CPython's own server have the same outcomes. */
-@LongTest
+@ReleaseTest
 class ManagerDifferentialIT {
   private static final String SCRIPT = Path.of("src/test/python/manager_differential.py").toAbsolutePath().toString();
   /** The same every time, so that a red build is somebody's doing; other seeds by hand. */

@@ -2,7 +2,7 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of "Moving a program over" in docs/python-entrance.md. */
-@LongTest
+@ReleaseTest
 class MovingIT {
   private static final Path EXAMPLE = Path.of("examples/python-manager/moving").toAbsolutePath();
   private static final Path PROXYTYPES = Path.of("src/test/python/proxytypes.py").toAbsolutePath();

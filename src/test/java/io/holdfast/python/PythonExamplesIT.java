@@ -2,7 +2,7 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples with stock clients do what their READMEs say: the commands are read from there. */
+@ReleaseTest
 class PythonExamplesIT {
   private static final Path EXAMPLES = Path.of("examples/python-manager");
   private static final Pattern SERVE = Pattern.compile("\\./holdfast serve (.*)");
@@ -65,31 +66,26 @@ class PythonExamplesIT {
     assertDoesWhatItsReadmeSays("first-steps", 1, "{'number': 7} {'ann': 41, 'bob': 39}");
   }
 
-  @LongTest
   @Test
   void theRemoteQueueOfPythonsDocumentation() throws Exception {
     assertDoesWhatItsReadmeSays("remote-queue", 2, "hello");
   }
 
-  @LongTest
   @Test
   void theFactorizersWorkersAndItsSubmitterMeetAtTheHost() throws Exception {
     assertDoesWhatItsReadmeSays("factorizer", 2, "200 numbers, 200 right");
   }
 
-  @LongTest
   @Test
   void workersLeaseTheirJobs() throws Exception {
     assertDoesWhatItsReadmeSays("leases", 3, "200 numbers, 200 right, 5 of 5 jobs at the first attempt");
   }
 
-  @LongTest
   @Test
   void aSemaphoreHoldsForProcessesThatShareNothingElse() throws Exception {
     assertDoesWhatItsReadmeSays("semaphore", 1, "6 have worked, never more than 2 at a time");
   }
 
-  @LongTest
   @Test
   void objectsOfAClassOfTheClientsAreKeptAndGivenBack() throws Exception {
     assertDoesWhatItsReadmeSays("employees", 3, "Bob earns 1100.0");

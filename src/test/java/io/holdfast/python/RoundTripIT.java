@@ -2,8 +2,8 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Varied objects of every Python go through lists, dicts, queues and more of a served host and come back equal. */
-@LongTest
+@ReleaseTest
 class RoundTripIT {
   private static final String SCRIPT = Path.of("src/test/python/round_trip.py").toAbsolutePath().toString();
   private static final Pattern EQUAL = Pattern.compile("(\\d+) of \\1 objects equal, nested proxies right");

@@ -29,7 +29,6 @@ final class StockProgram implements AutoCloseable {
     Path output = Files.createTempFile(directory, "output", ".txt");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().putAll(environment);
-    builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
     return new StockProgram(builder.start(), output, command);
   }
 

@@ -2,7 +2,7 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code --declare} and {@code --deploy} mean for Python clients. */
-@LongTest
+@ReleaseTest
 class TypeidsIT {
   @TempDir
   Path directory;

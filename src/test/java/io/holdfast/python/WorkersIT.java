@@ -2,8 +2,8 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Python clients use classes and functions that attached workers have. */
-@LongTest
+@ReleaseTest
 class WorkersIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.Backup;
 import io.holdfast.host.HostOperations.BackupFile;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Caller;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.BytesValue;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A backup of a cluster with partitions has one moment of all logs, and never stops them for long. */
+@LongTest
 class BackupScriptsTest {
   private static final int PARTITIONS = 4;
 

@@ -14,6 +14,7 @@ import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** States in which a part of a divided cluster could wait for ever, or forget something. */
+@LongTest
 class PartitionCornersTest {
   private static final int PARTITIONS = 4;
   private static final long FOR_EVER_MS = 60_000;

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.object.Clock;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a cluster is divided, grows and shrinks, and what a partition without a quorum stops. */
+@LongTest
 class PartitionScriptsTest {
   private static final int PARTITIONS = 6;
   private static final long LEASE_MS = 60_000;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.SourceCode;
 import io.holdfast.host.Host;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Whether the simulation would notice a bug. Each test compiles a class with one, and runs random seeds with that.
  * Votes that are given too early lie below it: {@code RatisBehaviourTest} finds those.
  */
-@LongTest
+@ReleaseTest
 class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.vertx.core.Future;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A client that gets no answer gives its attempt up and makes another. The hosts may still run the earlier attempts, in
  * any order. Whatever that is, the session lives while the client is connected, and ends when it has gone.
  */
+@LongTest
 class ResumeScriptsTest {
   private static final long LEASE_MS = 15_000;
   private static final int ATTEMPTS = 4;

@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.value.IntValue;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The end of a session crosses logs. Each script is run with a crash between each two of its messages and entries. */
+@LongTest
 class SessionEndScriptsTest {
   private static final int PARTITIONS = 4;
   private static final int OF_QUEUE = 1;

@@ -6,6 +6,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -26,7 +27,8 @@ final class SimulatedCluster {
   static final int MACHINES = VOTERS + 3;
   /** Shorter than the longest faults. */
   static final int REPLACE_AFTER_MS = 12_000;
-  private static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants", 10);
+  private static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants",
+      TestExtent.of(3, 10, 10));
   private static final int SHOWN_LINES = 150;
 
   final World world;

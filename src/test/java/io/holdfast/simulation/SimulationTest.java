@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Random faults break no promise. System properties: {@code holdfast.simulation.seed} for the first seed, and
  * {@code holdfast.simulation.seeds} for their number.
  */
+@LongTest
 class SimulationTest {
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
   private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", 500);

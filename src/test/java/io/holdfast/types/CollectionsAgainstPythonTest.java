@@ -12,8 +12,8 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.BigIntValue;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * results, same errors with the same messages, same states. Needs a CPython: messages are those of CPython
  * 3.13, and what older ones say otherwise the script puts right.
  */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CollectionsAgainstPythonTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "collection_sequences.py");

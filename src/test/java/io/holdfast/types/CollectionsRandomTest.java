@@ -3,8 +3,8 @@ package io.holdfast.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Random calls on a set, an array and a namespace beside Java's own collections; the kit checks replay and undo. */
-@LongTest
+@ReleaseTest
 class CollectionsRandomTest {
   private static final int STEPS = 150;
 

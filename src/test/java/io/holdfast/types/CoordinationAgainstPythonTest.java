@@ -12,8 +12,8 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Python's Empty, Full, ShutDown and BrokenBarrierError say nothing; here they say what to do.
  */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CoordinationAgainstPythonTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "coordination_sequences.py");

@@ -11,8 +11,8 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * bridge, by a host with three sessions: same results, same errors with the same messages, same states.
  * Needs a CPython whose messages are those of 3.10 to 3.13; the newest there is is taken.
  */
-@LongTest
+@ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LocksAgainstPythonTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "lock_sequences.py");

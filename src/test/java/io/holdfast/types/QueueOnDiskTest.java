@@ -15,6 +15,7 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.QuotaAccount;
@@ -48,7 +49,7 @@ class QueueOnDiskTest {
   private static final int ITEMS = 300;
   /** Pages of three numbers. */
   private static final int WINDOW = 4_000;
-  private static final int RUNS = Integer.getInteger("holdfast.queue.runs", 12);
+  private static final int RUNS = Integer.getInteger("holdfast.queue.runs", TestExtent.of(3, 12, 12));
 
   @TempDir
   private Path directory;

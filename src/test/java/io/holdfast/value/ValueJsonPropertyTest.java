@@ -2,7 +2,6 @@ package io.holdfast.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
@@ -21,7 +20,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 
-@LongTest
 class ValueJsonPropertyTest {
   @Property
   void whatIsWrittenIsReadBackOfTheSameKind(@ForAll("values") Value value) {

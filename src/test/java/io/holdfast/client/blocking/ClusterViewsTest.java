@@ -3,13 +3,13 @@ package io.holdfast.client.blocking;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** The views on a node of a cluster whose leader is another node. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class ClusterViewsTest extends ViewContract {
   private final LocalCluster cluster = new LocalCluster();

@@ -8,6 +8,7 @@ import io.holdfast.host.cluster.Placement.Move;
 import io.holdfast.host.cluster.Placement.Seat;
 import io.holdfast.host.cluster.Placement.Site;
 import io.holdfast.host.cluster.Placement.State;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,6 +96,7 @@ class PlacementTest {
     return each.getMax() - each.getMin();
   }
 
+  @ReleaseTest
   @Test
   void aThousandPartitionsOnAHundredHosts() {
     begin(1_000, 90);

@@ -15,7 +15,7 @@ import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Where the event bus listens, and how it reaches the links of other nodes. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class NodeDiscoveryTest {
   private final List<Vertx> started = new ArrayList<>();

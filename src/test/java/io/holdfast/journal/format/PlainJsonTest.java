@@ -2,7 +2,6 @@ package io.holdfast.journal.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is written without a JSON generator is what one would have written. */
-@LongTest
 class PlainJsonTest {
 
   static Stream<Value> values() {

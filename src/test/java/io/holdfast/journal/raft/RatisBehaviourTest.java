@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.journal.files.CacheEviction;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the journal of a cluster expects of Ratis. None of it is promised, so another version may behave otherwise. */
+@ReleaseTest
 @StartsCluster
 class RatisBehaviourTest {
   private static final long DEADLINE_S = 60;
@@ -190,7 +191,6 @@ class RatisBehaviourTest {
     });
   }
 
-  @LongTest
   @Test
   void aLeaderThatIsCutOffAmidItsWorkStepsDown() throws Exception {
     start(VoterSettings.LEAST_ELECTION_MS);
@@ -208,7 +208,6 @@ class RatisBehaviourTest {
   }
 
   /** The entry travels for 5 s: longer than two election timeouts, and than a request may be silent. */
-  @LongTest
   @StartsCluster(electionTimeoutMs = 1_500)
   @Test
   void aLeaderStaysWhileAnEntryTravelsOverASlowLink() throws Exception {
@@ -221,7 +220,6 @@ class RatisBehaviourTest {
     assertThat(voters).allMatch(voter -> voter.term() == term);
   }
 
-  @LongTest
   @Test
   void aVoteThatWaitsForTheDiskKeepsItsConnection() throws Exception {
     start(VoterSettings.LEAST_ELECTION_MS);
@@ -243,7 +241,6 @@ class RatisBehaviourTest {
     asking.close();
   }
 
-  @LongTest
   @Test
   void aLateVoteRequestDoesNotDeposeALeader() throws Exception {
     start(VoterSettings.LEAST_ELECTION_MS);
@@ -256,7 +253,6 @@ class RatisBehaviourTest {
   }
 
   /** The timeouts of Ratis are far longer than the guard's here, so only the hint can end the wait this early. */
-  @LongTest
   @Test
   @StartsCluster(electionTimeoutMs = 3_000)
   void whenTheLeadersConnectionsCloseAnElectionWaitsForTheGuardAndNoLonger() throws Exception {
@@ -270,7 +266,6 @@ class RatisBehaviourTest {
         .isBetween((long) VoterSettings.LEAST_ELECTION_MS, 2_999L));
   }
 
-  @LongTest
   @Test
   @StartsCluster(electionTimeoutMs = 2_000)
   void aWrongHintDoesNotDeposeALeader() throws Exception {
@@ -298,7 +293,6 @@ class RatisBehaviourTest {
   }
 
   /** If this fails, Ratis keeps Raft's rule by itself, and {@link VoteGuard} can go. */
-  @LongTest
   @Test
   void withoutOurGuardALateVoteRequestDeposesALeader() throws Exception {
     start(0);
@@ -322,7 +316,6 @@ class RatisBehaviourTest {
   }
 
   /** Nothing else must be sent for that: the owner sends one entry at a time. */
-  @LongTest
   @Test
   void anEntryThatWasNotOnTheDiskYetIsConfirmedLater() throws Exception {
     start(VoterSettings.LEAST_ELECTION_MS);
@@ -338,7 +331,6 @@ class RatisBehaviourTest {
     assertThat(await("the entry of two voters", next).isSuccess()).isTrue();
   }
 
-  @LongTest
   @Test
   void aVoterThatReturnsAtAnotherPortIsReached() throws Exception {
     start(VoterSettings.LEAST_ELECTION_MS);

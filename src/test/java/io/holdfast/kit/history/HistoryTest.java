@@ -3,7 +3,7 @@ package io.holdfast.kit.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.kit.history.Outcome.DidNotRun;
 import io.holdfast.kit.history.Outcome.Refused;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The judges find what is wrong, and nothing wrong with what is right. Failures name their seed. */
-@LongTest
+@ReleaseTest
 class HistoryTest {
   private static final long SEEDS = TestExtent.of(30, 300);
 

@@ -1,0 +1,161 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.ServedShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No event loop of a host uses a file, sleeps or waits, from its start to its end: see {@link WatchedLoops}. */
+@LongTest
+class EventLoopsIT {
+  private static final int JOBS = 40;
+
+  @TempDir
+  Path directory;
+
+  @SharedType("careless")
+  public interface Careless {
+    Future<Void> block() throws Exception;
+  }
+
+  /** Shows that the test would notice. */
+  public static class CarelessActor extends Actor<CarelessActor.State> implements Careless {
+    public record State() {
+    }
+
+    private interface Pause {
+      void of(long ms) throws InterruptedException;
+    }
+
+    @Override
+    protected State initial() {
+      return new State();
+    }
+
+    @Override
+    public Future<Void> block() throws Exception {
+      usesAFile();
+      sleeps(Thread::sleep);
+      waits();
+      return Future.succeededFuture();
+    }
+
+    private static void usesAFile() {
+      Files.exists(Path.of("anything"));
+    }
+
+    private static void sleeps(Pause pause) throws InterruptedException {
+      pause.of(1);
+    }
+
+    private static void waits() throws InterruptedException {
+      new CountDownLatch(1).await(20, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  @BeforeEach
+  void keepQueuesAndActorsOnDisk() throws Exception {
+    Files.writeString(directory.resolve("small.json"), "{\"journal\": {\"snapshotBytes\": 100000, \"spillBytes\": 1}}");
+  }
+
+  private ServedShop start(String... more) throws Exception {
+    return ServedShop.start(WatchedLoops.command(), directory, Stream.concat(Stream.of(more), Stream.of("--config",
+        "small.json", "--python", "127.0.0.1:0", "--http", "127.0.0.1:0")).toArray(String[]::new));
+  }
+
+  private static List<String> reportsOf(Ended host) {
+    return host.err().stream().filter(line -> line.startsWith(WatchedLoops.REPORT)).toList();
+  }
+
+  /** Each operation of each type, each listener, and what an operator does. */
+  private static void use(ServedShop host) throws Exception {
+    assertThat(NodeProgram.run("src/test/node/contract_cases.mjs", host.at("bridge"),
+        HexFormat.of().formatHex(ServedShop.KEY.getBytes(StandardCharsets.UTF_8)), "all", "0"))
+        .singleElement().asString().startsWith("DONE");
+    succeeded(host.python("stock_actors.py", "python", "calls").ended());
+    host.call("cart/100", "add", "tea", "1");
+    for (int job = 0; job < JOBS; job++) {
+      host.call("--create", "queue", "long", "put", "x".repeat(10_000));
+    }
+    ServedShop.until("the queue is on disk", () -> host.call("long", "describe").contains("items_on_disk"));
+    for (String page : List.of("/", "/metrics", "/health/live", "/health/ready")) {
+      assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://" + host.at("http") + page))
+          .build(), HttpResponse.BodyHandlers.discarding()).statusCode()).as(page).isEqualTo(200);
+    }
+    succeeded(host.run("top", "--once"));
+    succeeded(host.run("stats"));
+    succeeded(host.run("clients"));
+    succeeded(host.run("ls"));
+    succeeded(host.run("journal export", "backup.jsonl"));
+  }
+
+  private static void readFromDisk(ServedShop host) throws Exception {
+    assertThat(host.call("cart/100", "items")).contains("tea");
+    for (int job = 0; job < JOBS; job++) {
+      assertThat(host.call("long", "get")).contains("xxx");
+    }
+  }
+
+  @Test
+  void onOneHost() throws Exception {
+    List<String> reports = new ArrayList<>();
+    try (ServedShop host = start()) {
+      use(host);
+      reports.addAll(reportsOf(host.stop()));
+    }
+    try (ServedShop host = start("--actors", CarelessActor.class.getName())) {
+      readFromDisk(host);
+      host.call("careless/one", "block");
+      reports.addAll(reportsOf(host.stop()));
+    }
+    for (String planted : List.of("usesAFile", "sleeps", "waits")) {
+      assertThat(reports.removeIf(report -> report.contains("CarelessActor." + planted))).as(planted).isTrue();
+    }
+    assertThat(reports).isEmpty();
+  }
+
+  @ReleaseTest
+  @StartsCluster(electionTimeoutMs = 2_000)
+  @Test
+  void inACluster() throws Exception {
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    String one = ClusterOfHosts.freeAddress();
+    String other = ClusterOfHosts.freeAddress();
+    try (ServedShop first = voter("first", one, other); ServedShop second = voter("second", other, one)) {
+      use(first);
+      succeeded(second.run("cluster move"));
+      readFromDisk(second);
+      succeeded(second.run("cluster partitions", "2"));
+      ServedShop.until("both partitions run", () -> first.run("cluster status").code() == 0);
+      assertThat(reportsOf(first.stop())).isEmpty();
+      assertThat(reportsOf(second.kill())).isEmpty(); // without a quorum, a stop takes long
+    }
+  }
+
+  private ServedShop voter(String data, String own, String other) throws Exception {
+    return start("--data", data, "--cluster", own, "--join", other, "--expect", "2", "--cluster-secret-file", "secret");
+  }
+}
