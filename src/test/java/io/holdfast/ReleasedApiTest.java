@@ -2,6 +2,7 @@ package io.holdfast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that were compiled against the API of a released version link against this one. */
+@LongTest
 class ReleasedApiTest {
   private static final String INTERNAL = "org.jetbrains.annotations.ApiStatus$Internal"; // a nested class may have it
   private static final Pattern OWN_CLASS = Pattern.compile("io\\.holdfast\\.[\\w.]+");

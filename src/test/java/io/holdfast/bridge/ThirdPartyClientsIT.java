@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ class ThirdPartyClientsIT extends BridgeHost {
     return text.substring(begin, text.indexOf("```", begin));
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void theHandshakeOfThePageLetsThePublishedPythonClientIn(@TempDir Path directory) throws IOException {
     Path key = Files.write(directory.resolve("authkey"), RawClient.KEY);
@@ -91,7 +92,7 @@ class ThirdPartyClientsIT extends BridgeHost {
         .isEqualTo(new Ended(0, "1\n"));
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void thePublishedPythonClientNeedsNoHandshakeAtTheBridgeOfVertx() throws IOException {
     VertxBridge started = await(VertxBridge.start(host(), 0));
@@ -100,7 +101,7 @@ class ThirdPartyClientsIT extends BridgeHost {
         Integer.toString(started.port()))).isEqualTo(new Ended(0, "1\n"));
   }
 
-  @LongTest
+  @ReleaseTest
   @Test
   void thePublishedPythonClientWorks() {
     Ended ended = run(withPythonClient(), "python3", "src/test/python/stock_client.py", port(), key());

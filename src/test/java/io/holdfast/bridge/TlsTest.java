@@ -8,6 +8,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class TlsTest extends BridgeHost {
   @TempDir static Path directory;
 

@@ -8,7 +8,6 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors whose code is in Python workers, on one host and on a cluster with partitions. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 class PythonActorsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
@@ -116,7 +115,6 @@ class PythonActorsIT {
         "raise_salary", "1000"))).isEqualTo("52000");
   }
 
-  @ReleaseTest
   @Test
   @StartsCluster(electionTimeoutMs = 3_000)
   void onAClusterWithPartitions() throws Exception {

@@ -10,10 +10,13 @@ import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
   private static final int SECONDS = 300; // for each test
+  /** These start one host or interpreter after the other. */
+  private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
+      "tests.test_restarts");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
@@ -45,15 +51,25 @@ class PythonClientIT extends ContractHost {
   }
 
   @Test
-  void allTestsPassWithTheNewestPython() throws IOException {
+  void itsTestsPassWithTheNewestPython() throws IOException {
+    String[] modules;
+    try (Stream<Path> files = Files.list(Path.of("clients/python/tests"))) {
+      modules = files.map(file -> "tests." + file.getFileName().toString().replaceFirst("\\.py$", ""))
+          .filter(name -> name.startsWith("tests.test_") && !SLOWEST.contains(name)).sorted().toArray(String[]::new);
+    }
     LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), Seeds.of(1)).open());
     try {
-      PythonScript.unittest(pythons().get(0), environment(network.port()), SECONDS, "discover", "-t", "clients/python",
-          "-s", "clients/python/tests");
+      PythonScript.unittest(pythons().get(0), environment(network.port()), SECONDS, modules);
       assertThat(network.broken()).as("the network breaks connections").isGreaterThan(100);
     } finally {
       await(network.close());
     }
+  }
+
+  @ReleaseTest
+  @Test
+  void itsSlowestTestsPassToo() throws IOException {
+    PythonScript.unittest(pythons().get(0), environment(0), SECONDS, SLOWEST.toArray(String[]::new));
   }
 
   /** Also what its users see: the example, the guide, and their own annotations. */

@@ -12,6 +12,7 @@ import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.JournalCheck;
 import io.holdfast.journal.tools.JournalInspection;
 import io.holdfast.journal.tools.StoppedJournal;
+import io.holdfast.kit.LongTest;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * built-in type, and its export. The files of a version never change. {@code src/test/released/add} writes those of a
  * new one.
  */
+@LongTest
 class GoldenJournalTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal");
 

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is there again after a host was stopped and started on the same journal. */
+@LongTest
 class HostRestartTest {
   private static final Session.Attachment CLIENT = () -> Future.succeededFuture();
 
@@ -295,7 +296,6 @@ class HostRestartTest {
     }
   }
 
-  @LongTest
   @Test
   void aCallThatChangedNoStateIsNotRunAgainEither() {
     HostOptions options = new HostOptions().addType(ObjectType.ofPlainClass("pinger", Pinger.class, Set.of()));
@@ -400,7 +400,6 @@ class HostRestartTest {
 
   // ---------------------------------------------------------------- time
 
-  @LongTest
   @Test
   void anObjectThatExpiresStillDoesAndItsTimeGoesOn() {
     create("counter", "soon");
@@ -464,7 +463,6 @@ class HostRestartTest {
     }
   }
 
-  @LongTest
   @Test
   void aBrokenObjectKeepsNoLogFromBeingShortenedAndLosesNothing() throws IOException {
     HostOptions options = new HostOptions().addType(ObjectType.of(FragileObject.class));
@@ -508,7 +506,6 @@ class HostRestartTest {
 
   // ---------------------------------------------------------------- types
 
-  @LongTest
   @Test
   void anObjectWhoseClassIsNotHereIsKeptUntilItComes() {
     host.register(ObjectType.of(LedgerObject.class));
@@ -525,7 +522,6 @@ class HostRestartTest {
     assertThat(call("book", "numbers")).isEqualTo(Value.from(List.of(7)));
   }
 
-  @LongTest
   @Test
   void aRestartTakesTheSnapshotAndTheLog() {
     await(host.stop());

@@ -21,6 +21,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ActorUse;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors on a host with a journal, among its other objects. */
+@LongTest
 class HostedActorsTest {
   private static final Actors SHOP = Actors.of(CartActor.class, StockActor.class);
 

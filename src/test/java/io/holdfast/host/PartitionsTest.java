@@ -8,7 +8,7 @@ import io.holdfast.host.cluster.Role;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.PartitionFiles;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Partitions with real logs: they share a port, and their files come and go with their votes. */
-@LongTest
+@ReleaseTest
 @StartsCluster
 class PartitionsTest {
   private static final int PARTITIONS = 4;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@LongTest
 class DiskJournalTest extends JournalOnDisk {
   @Test
   void whatWasKeptComesBackInOrder() {

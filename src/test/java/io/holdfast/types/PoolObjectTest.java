@@ -14,6 +14,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorTurn;
@@ -686,6 +687,7 @@ class PoolObjectTest {
         JavaValues.toValue(new ActorTurn(type, "1", "add", 0, DictValue.of(), Map.of(), 0)));
   }
 
+  @ReleaseTest
   @Test
   void offersOfActorsHaveLimits() {
     attach("w1");

@@ -10,6 +10,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Vertx;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The views over the bridge, where an answer can be on its way for long. */
+@ReleaseTest
 class BridgeViewsTest extends ViewContract {
   private static final byte[] KEY = {1, 2, 3};
 
