@@ -87,7 +87,7 @@ class _Either(Remote):
         try:
             return await super()._run(op, rest, args, tries)
         except NO_ACTOR:
-            if not is_for_actor or not await self._turned():
+            if not is_for_actor or self._making is not None or not await self._turned():
                 raise
         return await super()._run(op, rest, args, tries)
 

@@ -38,7 +38,7 @@ def actor_or_namesake(manager: Any, method: Method, args: Args, named: Named) ->
     try:
         actor = method(manager, *args, **named)
     except TypeError:
-        own = _namesake(manager, method, args, named)
+        own = None if any(map(is_actor_class, args)) else _namesake(manager, method, args, named)
         if own is None:
             raise
         return own

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -76,8 +77,14 @@ final class PageFiles implements Handler<RoutingContext> {
             : "no-cache");
     if (file.tag.equals(request.request().getHeader(HttpHeaders.IF_NONE_MATCH))) {
       response.setStatusCode(304).end();
+      return;
+    }
+    response.putHeader(HttpHeaders.CONTENT_TYPE, file.type)
+        .putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(file.bytes.length));
+    if (request.request().method() == HttpMethod.HEAD) {
+      response.end();
     } else {
-      response.putHeader(HttpHeaders.CONTENT_TYPE, file.type).end(Buffer.buffer(file.bytes));
+      response.end(Buffer.buffer(file.bytes));
     }
   }
 }

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Skips;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedCounter;
@@ -220,6 +221,8 @@ class ClusterAccidentsIT {
     if (start("sh", "-c", "command -v node").waitFor() == 0) {
       clients.add(start("node", "src/test/node/owner-is-killed.mjs", HostProcess.KEY,
           first.bridge() + "," + next.bridge()));
+    } else {
+      Skips.goOnWithout("node");
     }
     SharedLock lock = objects.lock("java-lock");
     Calls.await(lock.acquire(), "the lock");

@@ -11,9 +11,7 @@ import io.holdfast.kit.TestExtent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,6 +35,9 @@ class ClusterFaultsIT {
   private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));
   private static final Set<Fault> FAULTS = Stream.of(System.getProperty("holdfast.crash.faults", "").split(","))
       .filter(name -> !name.isEmpty()).map(Fault::valueOf).collect(Collectors.toSet());
+  /** A run with long leases must meet these, and one with short leases the others. */
+  private static final Set<Fault> WITH_LONG_LEASES = Set.of(Fault.KILLED, Fault.FULL, Fault.FULL_AT_ELECTION,
+      Fault.FROZEN, Fault.LOSSY, Fault.UNPLUGGED);
   private static final long SECONDS_OF_A_RUN = 180;
   private static final long SHORT_LEASE_MS = 1_500;
 
@@ -67,10 +68,8 @@ class ClusterFaultsIT {
           {"journal": {"snapshotBytes": 20000, "spillBytes": 1}}
           """).toString()));
     }
-    List<Fault> kinds = new ArrayList<>(List.of(Fault.values()));
-    Collections.shuffle(kinds, new Random(SEED));
     Predicate<Fault> isOwed = kind -> TestExtent.isFull() || !FAULTS.isEmpty()
-        || kinds.indexOf(kind) % 2 == number % 2;
+        || WITH_LONG_LEASES.contains(kind) == keeps;
     Kind threeHosts = (vertx, files, arguments, random, log) -> {
       hosts = new ThreeHosts(files, arguments, random, log, Set.of(), "").withOnlookers(vertx, FAULTS, isOwed);
       return hosts;

@@ -3,6 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.Skips;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
@@ -142,6 +143,7 @@ final class ThreeHosts implements Victim {
       log.accept("no disk can be mounted, so none is full; other faults happen");
     }
     if (!network.canLosePackets()) {
+      Skips.goOnWithout("nft");
       possible.remove(Fault.LOSSY);
       log.accept("nft is not installed, so no packets are lost at random; other faults happen");
     }

@@ -71,6 +71,9 @@ public final class PythonScript {
           .map(each -> tried(each.program)).flatMap(Optional::stream))
           .forEach(python -> BY_VERSION.putIfAbsent(python.minor(), python));
     }
+    if (BY_VERSION.isEmpty()) {
+      Skips.goOnWithout("Python 3." + OLDEST + " or later");
+    }
     return List.copyOf(BY_VERSION.values());
   }
 

@@ -17,8 +17,9 @@ public final class Skips
     implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler, InvocationInterceptor {
   /** A configuration parameter of JUnit that counts instead of the environment. */
   static final String FAIL = "holdfast.skips.fail";
+  private static final String REFUSAL = "with CI=true, no test is skipped; install what it needs: ";
 
-  private static final class OtherMachine extends TestAbortedException {
+  static final class OtherMachine extends TestAbortedException {
     OtherMachine(String why) {
       super(why);
     }
@@ -27,15 +28,22 @@ public final class Skips
   /** Skips the test for what no installation can mend, such as the operating system or the rights of root. */
   public static void assumeMachine(boolean suits, String otherwise) {
     if (!suits) {
+      System.out.println("NOT TESTED HERE: " + otherwise); // .ci/steps shows these lines
       throw new OtherMachine(otherwise);
+    }
+  }
+
+  /** A test that does less without this tool may go on, but not with {@code CI=true}. */
+  public static void goOnWithout(String tool) {
+    if (Boolean.parseBoolean(System.getenv("CI"))) {
+      throw new AssertionError(REFUSAL + tool);
     }
   }
 
   private static Throwable judged(ExtensionContext test, Throwable thrown) {
     boolean fails = Boolean.parseBoolean(test.getConfigurationParameter(FAIL).orElse(System.getenv("CI")));
     return fails && thrown instanceof TestAbortedException && !(thrown instanceof OtherMachine)
-        ? new AssertionError("with CI=true, no test is skipped; install what it needs: " + thrown.getMessage(), thrown)
-        : thrown;
+        ? new AssertionError(REFUSAL + thrown.getMessage(), thrown) : thrown;
   }
 
   @Override

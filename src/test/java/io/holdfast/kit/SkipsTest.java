@@ -69,7 +69,7 @@ class SkipsTest {
   static class OnAnotherMachine {
     @Test
     void test() {
-      Skips.assumeMachine(false, "only root can do that");
+      throw new Skips.OtherMachine("only root can do that");
     }
   }
 
