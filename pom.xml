@@ -33,8 +33,8 @@
     <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler}</test.jvm.options>
     <!-- most tests end before an optimizing compiler or several collector threads pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
-    <!-- many unit tests wait for disks and timers: four at a time keep two processors busy -->
-    <test.forks>4</test.forks>
+    <!-- many unit tests wait for disks and timers: three at a time keep two processors busy -->
+    <test.forks>3</test.forks>
     <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
     <it.forks>3</it.forks>
     <!-- the runs of one build keep their reports apart by this ending -->

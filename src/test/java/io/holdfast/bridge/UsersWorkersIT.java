@@ -15,6 +15,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers that attach as users of the host, over TLS. */
+@LongTest
 class UsersWorkersIT extends BridgeHost {
   @TempDir static Path directory;
 

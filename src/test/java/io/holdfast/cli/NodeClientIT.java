@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client for Node as its users have it: installed from the package that npm makes, beside a served host. */
+@LongTest
 class NodeClientIT {
   private static final Path REPOSITORY = Path.of("").toAbsolutePath();
   private static final Path EXAMPLE = REPOSITORY.resolve("examples/node-client");
@@ -56,7 +57,6 @@ class NodeClientIT {
     return HoldfastProcess.startCommand(directory, Map.of(), command).ended();
   }
 
-  @LongTest
   @Test
   void itsOwnTests() throws Exception {
     List<String> arguments = new ArrayList<>(List.of("--test"));
@@ -104,7 +104,6 @@ class NodeClientIT {
     assertThat(NodeProgram.start(directory, "old.cjs").ended().out()).containsExactly("function");
   }
 
-  @LongTest
   @Test
   void typeScriptAcceptsWhatIsRightAndNothingElse() throws Exception {
     List<String> install = new ArrayList<>(List.of("install", "--no-save"));

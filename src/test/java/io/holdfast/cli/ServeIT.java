@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongTest
 class ServeIT {
   private static final int CONNECTING = 4;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Every case of {@code clients/contract} through the client for Node, in a process of its own. {@code
  * -Dholdfast.lossy.seconds=600} runs longer.
  */
+@LongTest
 class NodeContractIT extends ContractHost {
   private static final int SECONDS = Integer.getInteger("holdfast.lossy.seconds", TestExtent.of(0, 5));
 
