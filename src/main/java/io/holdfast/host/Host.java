@@ -484,6 +484,18 @@ public final class Host implements Shareable {
         : heap.isFull() ? Optional.of("its memory is nearly full") : Optional.empty();
   }
 
+  /** Whether calls at this host reach the leader of its cluster now. True without a cluster. */
+  @ApiStatus.Internal
+  public boolean reachesLeader() {
+    return overview.cluster().map(ClusterControl::reachesLeader).orElse(true);
+  }
+
+  /** Whether that node is this one, or one of its cluster that it has heard from a moment ago. */
+  @ApiStatus.Internal
+  public boolean hears(String node) {
+    return overview.cluster().map(cluster -> cluster.hears(node)).orElseGet(() -> node.equals(nodeId()));
+  }
+
   /** What is stuck, and why, and what is in use. In a cluster this host asks the others. */
   public Future<Overview> overview() {
     return service.overview();

@@ -75,6 +75,17 @@ public final class ClusterControl {
     return voters.missesLeader() ? Optional.empty() : Optional.ofNullable(leadership.leader());
   }
 
+  /** Whether this node leads partition 0, or hears its leader. Without the log, it has only that one's word. */
+  public boolean reachesLeader() {
+    return owner().filter(node -> hears(node)
+        && (hasLog() || node.equals(leadership.nodeId()) || peers.claimants().contains(node))).isPresent();
+  }
+
+  /** Whether that node is this one, or was heard from a moment ago. */
+  public boolean hears(String node) {
+    return node.equals(leadership.nodeId()) || peers.hears(node);
+  }
+
   /** The nodes that lead a partition. */
   public List<String> leaders(ClusterStatus status) {
     Set<String> ids = status.partitioning().stream().flatMap(divided -> divided.partitions().stream())

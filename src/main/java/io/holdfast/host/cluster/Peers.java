@@ -12,7 +12,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +42,7 @@ final class Peers {
   private static final long GREETINGS_MS = 1_000;
   /** Silence is counted in looks, so that a node that was paused itself does not take the others for dead. */
   private static final int LOOKS_TO_PING = 2;
+  private static final int LOOKS_TO_DOUBT = 4;
   private static final int LOOKS_TO_LEAVE = 20;
   /** A member that has taken no question for so many looks does not run Holdfast, or cannot be reached. */
   private static final int LOOKS_FOR_STRANGERS = 10;
@@ -74,7 +74,7 @@ final class Peers {
   private final Scheduler clock;
   private final Map<String, Peer> nodes = new ConcurrentHashMap<>();
   private final Map<String, Peer> away = new ConcurrentHashMap<>(); // voters that have left, by their names
-  private final Map<String, Integer> silentLooks = new HashMap<>();
+  private final Map<String, Integer> silentLooks = new ConcurrentHashMap<>();
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private Listener listener;
@@ -280,6 +280,11 @@ final class Peers {
   /** Whether the node is in the cluster, or is found and may be about to say hello. */
   boolean mayBeThere(String node) {
     return nodes.containsKey(node) || members.nodes().contains(node);
+  }
+
+  /** Whether the other node is in the cluster, and was heard from a moment ago. */
+  boolean hears(String node) {
+    return nodes.containsKey(node) && !link.isSilent(node) && silentLooks.getOrDefault(node, 0) < LOOKS_TO_DOUBT;
   }
 
   /** The other nodes, by their ids. */

@@ -157,6 +157,11 @@ public final class NodeLink {
     return remote != null && remote.hasAnswered();
   }
 
+  /** See {@link Transport#isSilent}. */
+  public boolean isSilent(String node) {
+    return transport.isSilent(node);
+  }
+
   /** That node leads the partition now, so the others may not answer. @param all see {@link RemoteNode#moved} */
   public void leaderIs(int partition, String leader, boolean all) {
     nodes.forEach((node, remote) -> {

@@ -21,6 +21,11 @@ public interface Transport {
    */
   Future<Void> send(String node, Buffer message);
 
+  /** Whether the node has missed several heartbeats; false if this transport has none. Callable from any thread. */
+  default boolean isSilent(String node) {
+    return false;
+  }
+
   /** Stops to listen. */
   Future<Void> close();
 
