@@ -25,11 +25,16 @@ import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +71,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final PartitionJournals partitions;
   /** The commit index when this voter first had all entries. Under load, its replay may never reach the latest. */
   private final AtomicLong replayGoal = new AtomicLong(Long.MAX_VALUE);
+  private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
   private volatile JournalFile file;
   private volatile long bytes;
   private Future<Void> closed; // guarded by this; null until somebody closes it
@@ -132,6 +138,10 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
       disk.scratch().empty();
       prepareFiles(disk.files());
+      for (Note note : Note.values()) {
+        notes.put(note, Files.exists(fileOf(note)) ? Files.readAllLines(fileOf(note), StandardCharsets.ISO_8859_1)
+            : List.of());
+      }
       partitions.lookAtDisk();
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
           this::noteVote));
@@ -268,6 +278,25 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   }
 
   // ---------------------------------------------------------------- the voters
+
+  private Path fileOf(Note note) {
+    return disk.options().getDirectory().resolve(note.name().toLowerCase(Locale.ROOT) + ".txt");
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public List<String> note(Note note) {
+    return notes.getOrDefault(note, List.of());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> note(Note note, List<String> lines) {
+    return JournalThreads.call(worker, () -> {
+      JournalFile.writeWhole(fileOf(note), (String.join("\n", lines) + "\n").getBytes(StandardCharsets.ISO_8859_1));
+      return null;
+    });
+  }
 
   @Override
   public String id() {

@@ -44,6 +44,7 @@ final class Consensus {
   private boolean holdsElections;
   private int protocol = Protocol.OWN.least();
   private long numbers = 1;
+  private String founding; // the cluster and the first voters; null until a voter begins the log
 
   /** @param committed sees each record at the moment from which it must never be lost */
   Consensus(World world, SimulatedNetwork network, int partition, Consumer<StoredRecord> committed) {
@@ -69,6 +70,17 @@ final class Consensus {
   /** Goes on after all that was committed, and after what that host has given out itself. */
   void continueIn(LogHead own) {
     own.follow(protocol, numbers);
+  }
+
+  /** A voter begins the log. With another cluster or other voters, that would be a second log. */
+  void begins(String voter, String cluster, List<String> first) {
+    String its = cluster + " with " + first;
+    world.note(voter + " begins partition " + partition + " of " + its);
+    world.writes++;
+    world.require(partition > 0 ? voters.isEmpty() || voters.contains(voter) : founding == null || founding.equals(its),
+        () -> voter + " begins a second log, " + its + ", after " + founding);
+    founding = founding == null ? its : founding;
+    voters = voters.isEmpty() ? first : voters;
   }
 
   /** Whether the voter hears of the present leader. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
 
-  /** A class, a piece of its source, what replaces that, and what the simulation says. The last need partitions. */
+  /** A class, a piece of its source, what replaces that, and what the simulation says. */
   enum Bug {
     ANSWERS_BEFORE_A_QUORUM_HAS_IT("journal.write.LeaderTerm", "toVoters.accept(batch.entry());",
         "toVoters.accept(batch.entry()); batch.kept();", "the log"),
@@ -45,7 +45,11 @@ class PlantedBugsTest {
         "has come back"),
     TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES("actor.MessageRelay", "Math.min(earliest, latest + 1)",
         "latest + 1_000", "every message of an actor has arrived"),
-    GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another");
+    GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another"),
+    FOUNDS_WITH_ANY_HOSTS("host.cluster.Founders", "2 * away.size() < deciding.size()", "true", "a second log"),
+    IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", "a second log"),
+    FORGETS_ITS_CONSENT("host.cluster.Founding", "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
+    LEAVES_A_FOUNDING_HALF_DONE("host.cluster.Founding", "step(() -> begin(own));", "", "all hosts are ready");
 
     private final String name;
     private final String right;
@@ -57,6 +61,13 @@ class PlantedBugsTest {
       this.right = right;
       this.wrong = wrong;
       this.finding = finding;
+    }
+
+    /** The kind of run that should find it. */
+    Method run(ClassLoader loader) throws ReflectiveOperationException {
+      boolean founds = compareTo(FOUNDS_WITH_ANY_HOSTS) >= 0;
+      return loader.loadClass((founds ? FoundingRun.class : RandomRun.class).getName()).getMethod(
+          founds || compareTo(ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
     }
 
     void plant(Path classes) throws Exception {
@@ -93,8 +104,7 @@ class PlantedBugsTest {
   void aPlantedBugIsFound(Bug bug, @TempDir Path classes) throws Exception {
     bug.plant(classes);
     try (WithBug loader = new WithBug(classes)) {
-      Method run = loader.loadClass(RandomRun.class.getName()).getMethod(
-          bug.compareTo(Bug.ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
+      Method run = bug.run(loader);
       for (long seed = 1; seed <= MOST_SEEDS; seed++) {
         try {
           run.invoke(null, seed);

@@ -38,22 +38,26 @@ final class SimulatedCluster {
   /** The name of the ledger. */
   final String ledger;
   private final int partitions;
+  private final int expected;
   private final List<Consensus> logs = new ArrayList<>();
   private final List<Map<Integer, SimulatedLog.Files>> disks = new ArrayList<>();
   private final List<SimulatedHost> hosts = new ArrayList<>(); // by their machines
   private int starts;
 
-  private SimulatedCluster(long seed, int partitions) {
+  /** @param expected how many hosts found the cluster; 0 if its log has begun with the first three */
+  private SimulatedCluster(long seed, int partitions, int expected) {
+    this.expected = expected;
     this.partitions = partitions;
     world = new World(seed);
     network = new SimulatedNetwork(world, MACHINES);
     promises = new Promises(world);
     ledger = partitions == 1 ? Ledger.NAME : "{" + world.random.nextInt(100) + "}" + Ledger.NAME;
     consensus = consensus(0);
-    consensus.voters = IntStream.range(0, VOTERS).mapToObj(String::valueOf).toList();
+    consensus.voters = IntStream.range(0, expected > 0 ? 0 : VOTERS).mapToObj(String::valueOf).toList();
     for (int machine = 0; machine < MACHINES; machine++) {
       disks.add(new TreeMap<>(machine == VOTERS ? Map.of()
-          : Map.of(0, new SimulatedLog.Files(String.valueOf(machine), machine < VOTERS ? consensus.voters : null))));
+          : Map.of(0, new SimulatedLog.Files(String.valueOf(machine),
+              machine < consensus.voters.size() ? consensus.voters : null))));
     }
   }
 
@@ -77,11 +81,22 @@ final class SimulatedCluster {
    * @throws AssertionError with the seed and the end of what has happened
    */
   static List<String> run(long seed, int partitions, Consumer<SimulatedCluster> script) {
-    SimulatedCluster cluster = new SimulatedCluster(seed, partitions);
+    return run(seed, new SimulatedCluster(seed, partitions, 0), cluster -> {
+      cluster.begin();
+      script.accept(cluster);
+    });
+  }
+
+  /** As above, but all data directories are empty, and the script starts the hosts. */
+  static List<String> found(long seed, int expected, Consumer<SimulatedCluster> script) {
+    return run(seed, new SimulatedCluster(seed, 1, expected), script);
+  }
+
+  private static List<String> run(long seed, SimulatedCluster cluster, Consumer<SimulatedCluster> script) {
+    cluster.world.afterEachEvent(cluster::checkLeaders);
     List<String> transcript = cluster.world.transcript();
     try {
       SimulationThread.run(cluster::logged, () -> {
-        cluster.begin();
         script.accept(cluster);
         cluster.world.until("the end", 0, () -> true); // throws what the last step has found
       });
@@ -109,7 +124,6 @@ final class SimulatedCluster {
 
   private void begin() {
     IntStream.rangeClosed(0, VOTERS).forEach(this::start);
-    world.afterEachEvent(this::checkLeaders);
     hosts().forEach(host -> world.await("the start of " + host, host.ready()));
     settle();
     create(Ledger.TYPE.name(), ledger);
@@ -134,7 +148,7 @@ final class SimulatedCluster {
       hosts.add(host);
     }
     hosts.set(machine, host);
-    host.start(network, partitions);
+    host.start(network, partitions, expected);
     return host;
   }
 

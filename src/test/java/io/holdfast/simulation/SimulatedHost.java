@@ -65,12 +65,12 @@ final class SimulatedHost {
     return thread;
   }
 
-  void start(SimulatedNetwork network, int partitions) {
+  void start(SimulatedNetwork network, int partitions, int expected) {
     Vertx vertx = vertx();
     HostOptions options = new HostOptions().addType(Ledger.TYPE).setPartitions(partitions)
         .setReplaceAfterMs(SimulatedCluster.REPLACE_AFTER_MS);
     if (log != null) {
-      options.setJournal(log);
+      options.setJournal(log).setExpectedVoters(expected);
     }
     Platform platform = new Platform(core.scheduler(), new Random(world.random.nextLong()), () -> 0,
         Optional.of(network.join(this)));

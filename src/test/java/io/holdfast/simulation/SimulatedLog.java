@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,11 +67,20 @@ final class SimulatedLog implements ReplicatedLog {
   /** What outlasts a process: the name of a voter, and the voters that it has heard of; null before it has a log. */
   static final class Files {
     private final String voter;
+    private final Map<Note, List<String>> notes = new EnumMap<>(Note.class);
     private List<String> voters;
+    private String cluster = "simulated";
+    private boolean hasVoted;
 
     Files(String voter, List<String> voters) {
       this.voter = voter;
       this.voters = voters;
+      hasVoted = voters != null;
+    }
+
+    private void learn(List<String> all) {
+      voters = all;
+      hasVoted = true;
     }
   }
 
@@ -116,7 +126,7 @@ final class SimulatedLog implements ReplicatedLog {
 
   void heartbeat() {
     if (consensus.follows(this)) {
-      files.voters = consensus.voters;
+      files.learn(consensus.voters);
     }
     if (term != null && !isLeader()) {
       Term over = term;
@@ -142,7 +152,7 @@ final class SimulatedLog implements ReplicatedLog {
     if (isLeader()) {
       long number = consensus.term();
       consensus.continueIn(head);
-      files.voters = consensus.voters;
+      files.learn(consensus.voters);
       term = new Term(number, List.of());
       journal = new LeaderTerm(head, submission -> new RecordQueue(applier, Runnable::run, submission, room, number,
           head, MOST_WAITING_BYTES), entry -> consensus.submit(number, entry), () -> world.nowUs() * 1_000,
@@ -304,13 +314,28 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   @Override
+  public List<String> note(Note note) {
+    return files.notes.getOrDefault(note, List.of());
+  }
+
+  /** A host that is killed may have written it, and not said so. */
+  @Override
+  public Future<Void> note(Note note, List<String> lines) {
+    return Future.future(kept -> applier.execute(() -> {
+      files.notes.put(note, lines);
+      world.writes++;
+      applier.execute(kept::complete);
+    }));
+  }
+
+  @Override
   public String id() {
     return id;
   }
 
   @Override
   public String cluster() {
-    return "simulated";
+    return files.cluster;
   }
 
   @Override
@@ -335,7 +360,7 @@ final class SimulatedLog implements ReplicatedLog {
 
   @Override
   public boolean hasVoted() {
-    return files.voters != null && !files.voters.isEmpty();
+    return files.hasVoted;
   }
 
   @Override
@@ -351,11 +376,10 @@ final class SimulatedLog implements ReplicatedLog {
   @Override
   public Future<Void> begin(String name, List<String> first) {
     return applier.scheduler().ask(() -> {
-      world.require(first.isEmpty() || consensus.voters.isEmpty() || consensus.voters.contains(id),
-          () -> id + " begins a log that has other voters");
-      if (consensus.voters.isEmpty()) {
-        consensus.voters = first;
+      if (!first.isEmpty()) {
+        consensus.begins(id, name, first);
       }
+      files.cluster = name;
       files.voters = files.voters == null ? first : files.voters;
       isVoter = true;
       return Future.succeededFuture();
@@ -368,7 +392,7 @@ final class SimulatedLog implements ReplicatedLog {
       if (term == null || !isLeader() || !consensus.setVoters(this, next)) {
         done.fail(new Unavailable("the voters refused"));
       } else {
-        files.voters = consensus.voters;
+        files.learn(consensus.voters);
         applier.execute(done::complete);
       }
     }));

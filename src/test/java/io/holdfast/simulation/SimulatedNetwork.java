@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The network between simulated machines. As with TCP, the messages from one to another keep their order, but those of
- * different pairs overtake each other. It also stands in for Hazelcast, which notices everything late.
+ * different pairs overtake each other. It also stands in for discovery, which notices everything late.
  */
 final class SimulatedNetwork {
   private static final int USUAL_DELAY_US = 500;
@@ -30,6 +30,8 @@ final class SimulatedNetwork {
   private final long[][] lastArrivalUs;
   private final List<Runnable> held = new ArrayList<>();
   private final Map<String, Plug> plugs = new LinkedHashMap<>(); // the oldest first
+  /** The machines in the {@code --join} of all hosts. */
+  List<Integer> seeds = List.of();
   private boolean findsNobody;
   private int losesLongerThan = Integer.MAX_VALUE;
 
@@ -71,7 +73,7 @@ final class SimulatedNetwork {
     return losesLongerThan == Integer.MAX_VALUE;
   }
 
-  /** As if Hazelcast's port were blocked. */
+  /** No node finds another, as on a plain Vert.x whose Hazelcast is blocked. */
   void blockDiscovery() {
     findsNobody = true;
   }
@@ -169,6 +171,12 @@ final class SimulatedNetwork {
       @Override
       public List<String> nodes() {
         return found;
+      }
+
+      @Override
+      public List<Seed> seeds() {
+        return seeds.stream().map(machine -> new Seed("machine-" + machine + ":7880", found.stream()
+            .filter(node -> plugs.get(node).host.machine == machine).reduce("", (earlier, later) -> later))).toList();
       }
 
       @Override

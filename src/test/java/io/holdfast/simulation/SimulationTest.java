@@ -29,6 +29,11 @@ class SimulationTest {
     assertNoFindings((SEEDS + 4) / 5, RandomRun::withPartitions);
   }
 
+  @Test
+  void noSeedBeginsTwoLogsOrLeavesAVoterBehind() {
+    assertNoFindings((SEEDS + 4) / 5, FoundingRun::of);
+  }
+
   private static void assertNoFindings(int seeds, LongConsumer run) {
     List<String> findings = new ArrayList<>();
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {

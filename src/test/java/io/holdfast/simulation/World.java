@@ -25,6 +25,8 @@ final class World {
   final Random random;
   /** How many messages have arrived and entries were stored, so that a script can strike between any two. */
   long steps;
+  /** How often a host has stored a step of the founding of its cluster. */
+  long writes;
   SimulatedThread running; // null between the tasks of hosts
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final List<String> transcript = new ArrayList<>();

@@ -64,6 +64,7 @@ public final class ClusterDirectory implements Directory {
   private final List<Runnable> atStop = new ArrayList<>();
   private Parts local; // this and the rest: set by connect
   private PartitionCores cores;
+  private Founding founding; // null if this node cannot vote
   private FirstVoters firstVoters;
   private LeaderSessions leaderSessions;
   private FollowerSessions followerSessions;
@@ -114,7 +115,8 @@ public final class ClusterDirectory implements Directory {
       cores.adopt(next, publish);
       division.look();
     });
-    firstVoters = new FirstVoters(log, first, peers, members, layouts, options.getExpectedVoters());
+    founding = log == null ? null : new Founding(first, node, members, options.getExpectedVoters());
+    firstVoters = new FirstVoters(log, first, peers, layouts, options.getExpectedVoters());
     leaderSessions = new LeaderSessions(leadership, first.forwarder, link, parts.sessions(), clock);
     followerSessions = new FollowerSessions(leadership, first.forwarder, link, parts.sessions(), clock);
     sessionChecks = new SessionChecks(cores, node);
@@ -132,7 +134,7 @@ public final class ClusterDirectory implements Directory {
     peers.tell(new Peers.Listener() {
       @Override
       public void met(String other, Peer said, boolean isNew) {
-        lookWhoIsOldest(); // first: a voter must not hear that this node leads
+        lookWhoBegins(); // first: a voter must not hear that this node leads
         layouts.met(other, said);
         cores.all().forEach(core -> core.met(other, said, isNew));
       }
@@ -176,7 +178,7 @@ public final class ClusterDirectory implements Directory {
   }
 
   private void lookWhileStarting() {
-    lookWhoIsOldest();
+    lookWhoBegins();
     division.look();
     // A member that has found nobody at first meets the others only when Hazelcast merges them.
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
@@ -235,7 +237,7 @@ public final class ClusterDirectory implements Directory {
   private void look() {
     cores.all().forEach(PartitionCore::look);
     firstVoters.look();
-    lookWhoIsOldest();
+    lookWhoBegins();
     division.look();
     balancer.look();
     peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
@@ -245,9 +247,14 @@ public final class ClusterDirectory implements Directory {
     }
   }
 
-  private void lookWhoIsOldest() {
-    if (oldest != null && !isStopped()) {
+  /** A cluster begins with its log, or without one at its oldest host. */
+  private void lookWhoBegins() {
+    if (isStopped()) {
+      return;
+    } else if (log == null) {
       oldest.look(local.partitions().first());
+    } else {
+      founding.look();
     }
   }
 
@@ -261,7 +268,7 @@ public final class ClusterDirectory implements Directory {
     if (mayHaveHadObjects) {
       cores.first().succession.remind();
     }
-    lookWhoIsOldest();
+    lookWhoBegins();
   }
 
   @Override

@@ -8,8 +8,27 @@ import org.jetbrains.annotations.ApiStatus;
 /** Finds the nodes that may belong to the cluster. Whether one is alive, only its link can say. Thread-safe. */
 @ApiStatus.Internal
 public interface Membership {
-  /** The ids of the nodes that are found now, the oldest first. This one is among them. */
+  /** An address of {@code --join}. @param node the one that was found there; empty if none is now */
+  record Seed(String address, String node) {
+  }
+
+  /** The ids of the nodes that are found now, the oldest members of Hazelcast first. This one is among them. */
   List<String> nodes();
+
+  /** Where this node was told to look, in that order. */
+  default List<Seed> seeds() {
+    return List.of();
+  }
+
+  /** Whether it has looked once for each host that it knows of, so that it may serve. */
+  default boolean hasSearched() {
+    return true;
+  }
+
+  /** Whether it has also used its slow ways to find those that have not answered, so that it may begin a cluster. */
+  default boolean hasSearchedAll() {
+    return true;
+  }
 
   /** Where the node was found, as host:port; empty if it is not found now. */
   String address(String node);

@@ -118,6 +118,9 @@ final class OwnCopy {
     return change(() -> open(voters).compose(own -> {
       if (!own.isVoter() && partition > 0 && !voters.isEmpty() && !voters.contains(own.id())) {
         throw new Unavailable("this host has other files of partition " + partition + ", so the others begin its log");
+      } else if (partition == 0
+          && (own.isVoter() ? !own.cluster().equals(cluster) : own.hasVoted() && !voters.isEmpty())) {
+        throw new Unavailable("this host has begun a log already");
       }
       return (own.isVoter() ? Future.<Void>succeededFuture() : own.begin(cluster, voters)).map(begun -> own.id());
     }));

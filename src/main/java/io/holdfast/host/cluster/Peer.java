@@ -21,12 +21,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param written that in which its log is written; 0 if it has none
  * @param owner the node that it takes for the owner of the objects; empty if it knows none
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
+ * @param consents whether it takes part in {@link Founding}
  * @param share its part in the other partitions; all else is about partition 0
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
-    Share share) {
+    boolean consents, Share share) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -39,7 +40,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
-        Share.of(said.entries().get(Value.of("share"))));
+        Value.of(true).equals(said.get("consents")), Share.of(said.entries().get(Value.of("share"))));
   }
 
   private static String text(Value value) {
@@ -62,6 +63,6 @@ public record Peer(boolean objects, String voter, String host, int port, String 
   DictValue toValue() {
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
-        "written", written, "owner", owner, "problem", problem, "share", share.toValue());
+        "written", written, "owner", owner, "problem", problem, "consents", consents, "share", share.toValue());
   }
 }

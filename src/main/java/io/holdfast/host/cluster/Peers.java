@@ -240,8 +240,9 @@ final class Peers {
    * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
    */
   boolean haveMet() {
-    return members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node))
-        || hasWaitedLongEnough() || looks > LOOKS_FOR_STRANGERS && nodes.keySet().containsAll(asked);
+    return hasWaitedLongEnough() || members.hasSearched() && (looks > LOOKS_FOR_STRANGERS
+        && nodes.keySet().containsAll(asked)
+        || members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node)));
   }
 
   boolean hasWaitedLongEnough() {
@@ -266,10 +267,10 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            share)
+            false, share)
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), share);
+            problem().orElse(""), true, share);
   }
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */

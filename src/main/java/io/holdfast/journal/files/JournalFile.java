@@ -112,7 +112,7 @@ public record JournalFile(String node, boolean begun, String cluster, String vot
   }
 
   /** Replaces the file atomically. */
-  static void writeWhole(Path path, byte[] bytes) throws IOException {
+  public static void writeWhole(Path path, byte[] bytes) throws IOException {
     Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
     Files.write(unfinished, bytes);
     LogFiles.sync(unfinished);

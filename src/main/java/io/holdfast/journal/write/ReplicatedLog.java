@@ -62,6 +62,20 @@ public interface ReplicatedLog extends Journal {
     }
   }
 
+  /** What a host keeps beside the log of partition 0, because it needs it before the log can tell. */
+  enum Note {
+    /** To which first voters it has consented. */
+    FOUNDING,
+    /** Where it has found other voters. */
+    HOSTS
+  }
+
+  /** The lines that the note had at the start of the log; empty if there was none. */
+  List<String> note(Note note);
+
+  /** Replaces the note. Completes when that is durable. Notes are written in the order of the calls. */
+  Future<Void> note(Note note, List<String> lines);
+
   /** The name of this host among the voters. It never changes. */
   String id();
 
