@@ -355,10 +355,6 @@
           <reportsDirectory>${project.build.directory}/surefire-reports${test.lane}</reportsDirectory>
           <!-- the same order everywhere, with short classes last -->
           <runOrder>alphabetical</runOrder>
-          <systemPropertyVariables>
-            <!-- Hazelcast moves its 271 partitions whenever a node comes or goes -->
-            <hazelcast.partition.count>13</hazelcast.partition.count>
-          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

@@ -174,6 +174,7 @@ final class Server {
       StopSignal.onHangUp(server.reload.future().result()::run);
       server.listening = true;
       server.announce();
+      server.cluster.ifPresent(ready -> Cluster.joinEventBus(server.vertx)); // earlier, it would slow the start
       return stopRequested.future().compose(requested -> server.stop())
           .onFailure(problem -> LoggerFactory.getLogger(Server.class).warn("the stop was not clean", problem))
           .otherwiseEmpty();
@@ -243,7 +244,7 @@ final class Server {
       return Future.succeededFuture(Vertx.builder().with(options)
           .withTransport(new SpinningTransport(SPIN_NANOS, journal::isWriting)).build());
     }
-    Future<Vertx> joining = Cluster.join(cluster.get().options(), options).onSuccess(joined -> cluster.get().warn());
+    Future<Vertx> joining = Cluster.start(cluster.get().options(), options).onSuccess(joined -> cluster.get().warn());
     return joining.recover(failure -> Future.failedFuture(
         failure instanceof HoldfastException.Denied ? failure // by a cluster with another secret, name or key
             : failure instanceof PortTaken

@@ -1,14 +1,11 @@
 package io.holdfast.host;
 
-import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.OperationTimeoutException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.MissingDependency;
-import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.host.hazelcast.ClusterPorts;
-import io.holdfast.host.hazelcast.NodeDiscovery;
+import io.holdfast.host.hazelcast.HazelcastMember;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,16 +19,15 @@ import io.vertx.core.net.JksOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a Vert.x instance join a cluster. Hazelcast finds the nodes, and the event bus between them uses TLS with a key
- * that all nodes derive from the secret of the cluster. Needs {@code io.vertx:vertx-hazelcast}, an optional dependency
- * of Holdfast.
+ * Lets a Vert.x instance join a cluster. The links between hosts, and the event bus, use TLS with a key that all nodes
+ * derive from the secret of the cluster. Hazelcast makes one event bus of the nodes, so this needs {@code
+ * io.vertx:vertx-hazelcast}, an optional dependency of Holdfast.
  *
  * <p>Start the JVM with {@code -Dio.netty.jfr.enabled=false}; without it the first message to another node can stall an
  * event loop for seconds. Netty reads this property when its classes load, so set it on the command line. Also set
@@ -46,10 +42,6 @@ public final class Cluster {
    * is cut, so the old connection would stay silent long after that node is back.
    */
   private static final long LONGEST_SILENCE_MS = 10_000;
-  private static final int MOST_ATTEMPTS = 15;
-  private static final long RETRY_MS = 1_000;
-  /** What Hazelcast says when the other members refused it. */
-  private static final String NOT_NOW = "Node failed to start!";
 
   private Cluster() {
   }
@@ -61,7 +53,7 @@ public final class Cluster {
 
   /**
    * Starts a clustered Vert.x instance and joins the cluster. {@link Host#start} then makes it a node of Holdfast.
-   * Joining blocks a worker thread, not the caller.
+   * Joining blocks another thread, not the caller.
    *
    * @return fails with {@code Denied} if the cluster has another secret, name or check, with {@code
    *     IllegalArgumentException} if the Hazelcast configuration cannot be read, with {@code
@@ -69,27 +61,47 @@ public final class Cluster {
    *     without {@code io.vertx:vertx-hazelcast}
    */
   public static Future<Vertx> join(ClusterOptions options, VertxOptions vertxOptions) {
-    Config config;
+    return start(options, vertxOptions, false);
+  }
+
+  /**
+   * As {@link #join}, but Hazelcast joins in the background: with {@link #joinEventBus}, or when the host needs it. If
+   * it must choose the port, or is the only way to the other hosts, this waits for it all the same.
+   */
+  @ApiStatus.Internal
+  public static Future<Vertx> start(ClusterOptions options, VertxOptions vertxOptions) {
+    return start(options, vertxOptions, options.getPort() != 0 && !FormerHosts.isOne(options));
+  }
+
+  /** Lets Hazelcast begin to join, unless it has. Returns at once. */
+  @ApiStatus.Internal
+  public static void joinEventBus(Vertx vertx) {
+    ((HazelcastMember) ((VertxInternal) vertx).clusterManager()).begin();
+  }
+
+  private static Future<Vertx> start(ClusterOptions options, VertxOptions vertxOptions, boolean isLate) {
     try {
       MissingDependency.require("io.vertx.spi.cluster.hazelcast.HazelcastClusterManager", "a cluster",
           "io.vertx:vertx-hazelcast");
-      config = ClusterConfig.of(options);
+      return build(new ClusterOptions(options), vertxOptions, isLate);
     } catch (MissingDependency | IllegalArgumentException e) {
       return Future.failedFuture(e);
     }
-    ClusterMembers.describe(config, options);
-    secure(vertxOptions, options);
-    ClusterOptions own = new ClusterOptions(options);
+  }
+
+  private static Future<Vertx> build(ClusterOptions own, VertxOptions vertxOptions, boolean isLate) {
     EventBusOptions bus = vertxOptions.getEventBusOptions();
     int ofApplication = bus.getPort();
     if (ofApplication != 0 && own.getEventBusPort().isEmpty()) {
       own.setEventBusPort(ofApplication);
     }
-    NodeDiscovery.announce(config, own);
     // Joining takes seconds. A port that was chosen before could be taken by then.
-    Runnable choosePort = () -> bus.setPort(ClusterPorts.EVENT_BUS.choose(own, log::warn));
-    return join(config, vertxOptions, choosePort, MOST_ATTEMPTS).andThen(done -> bus.setPort(ofApplication))
-        .map(vertx -> vertx.exceptionHandler(Cluster::unhandled)).compose(Cluster::leaveIfRefused);
+    HazelcastMember member = new HazelcastMember(own, isLate,
+        () -> bus.setPort(ClusterPorts.EVENT_BUS.choose(own, log::warn)));
+    secure(vertxOptions, own);
+    return Vertx.builder().with(vertxOptions).withClusterManager(member).buildClustered()
+        .andThen(done -> bus.setPort(ofApplication)).map(vertx -> vertx.exceptionHandler(Cluster::unhandled))
+        .compose(Cluster::leaveIfRefused);
   }
 
   /**
@@ -118,29 +130,6 @@ public final class Cluster {
         : vertx.close().transform(left -> Future.failedFuture(new Denied(refusal.get())));
   }
 
-  /**
-   * Members refuse a new one while the halves of a cluster that was cut in two come together again. And Hazelcast does
-   * not repeat a call that was lost with its connection. Another attempt helps in both cases.
-   */
-  private static Future<Vertx> join(Config config, VertxOptions options, Runnable choosePort, int attempts) {
-    return Vertx.builder().with(options)
-        .withClusterManager(new NodeDiscovery(config, NodeDiscovery.MOST_NODES, choosePort)).buildClustered()
-        .recover(failure -> {
-          boolean isUnanswered = failure instanceof OperationTimeoutException;
-          if (attempts == 1 || !isUnanswered && !NOT_NOW.equals(failure.getMessage())) {
-            return Future.failedFuture(failure);
-          }
-          if (isUnanswered) {
-            log.warn("this node joins the cluster again: {}; if that repeats, check the network and the load of the "
-                + "other hosts", failure.getMessage());
-          }
-          Promise<Vertx> joined = Promise.promise();
-          CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS).execute(() ->
-              join(config, options, choosePort, attempts - 1).onComplete(joined));
-          return joined.future();
-        });
-  }
-
   private static void secure(VertxOptions vertxOptions, ClusterOptions options) {
     ClusterIdentity identity = options.getIdentity();
     vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS);
@@ -164,9 +153,15 @@ public final class Cluster {
     }
   }
 
-  /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster. */
+  /** Whether the instance has the secret of a cluster. One that its program has made itself has none. */
+  static boolean hasLinks(Vertx vertx) {
+    return ((VertxInternal) vertx).clusterManager() instanceof HazelcastMember member
+        && !FormerHosts.isOne(member.options());
+  }
+
+  /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster, or has not joined yet. */
   static Optional<HazelcastInstance> memberOf(Vertx vertx) {
     return ((VertxInternal) vertx).clusterManager() instanceof HazelcastClusterManager cluster
-        ? Optional.of(cluster.getHazelcastInstance()) : Optional.empty();
+        ? Optional.ofNullable(cluster.getHazelcastInstance()) : Optional.empty();
   }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.host;
 
-import io.holdfast.host.hazelcast.ClusterMembers;
+import io.holdfast.host.cluster.NodeTraits;
 import java.nio.charset.StandardCharsets;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -14,11 +14,11 @@ public final class FormerHosts {
 
   /** The options of such a host. They still need the file, which says the port. */
   public static ClusterOptions options(String host) {
-    return new ClusterOptions(host, 0, NO_SECRET).addCheck(ClusterMembers.KIND, "0.1");
+    return new ClusterOptions(host, 0, NO_SECRET).addCheck(NodeTraits.KIND, "0.1");
   }
 
   /** Then the event bus is that of plain Vert.x, so that programs which only have the file can use it. */
   static boolean isOne(ClusterOptions options) {
-    return options.getChecks().containsKey(ClusterMembers.KIND);
+    return options.getChecks().containsKey(NodeTraits.KIND);
   }
 }

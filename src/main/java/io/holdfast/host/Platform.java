@@ -2,11 +2,17 @@ package io.holdfast.host;
 
 import io.holdfast.host.cluster.Membership;
 import io.holdfast.host.hazelcast.ClusterMembers;
+import io.holdfast.host.hazelcast.HazelcastMember;
 import io.holdfast.host.link.BusTransport;
 import io.holdfast.host.link.ContextClock;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
+import io.holdfast.host.network.ClusterNetwork;
+import io.holdfast.host.network.CoreThread;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.Journal;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.math.BigInteger;
 import java.security.SecureRandom;
@@ -29,16 +35,27 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
   }
 
   /** That of a real machine. */
-  static Platform of(Vertx vertx) {
+  static Platform of(Vertx vertx, Journal journal) {
     VertxInternal internal = (VertxInternal) vertx;
-    Optional<Network> network = !vertx.isClustered() ? Optional.empty() // then Hazelcast may be missing: it is optional
-        : Cluster.memberOf(vertx).map(member -> {
-          String nodeId = internal.clusterManager().getNodeId();
-          return new Network(nodeId, new ClusterMembers(vertx, member), new BusTransport(vertx, nodeId));
-        });
+    // Without a cluster, Hazelcast may be missing: it is optional.
+    boolean hasLinks = vertx.isClustered() && Cluster.hasLinks(vertx);
+    ContextInternal core = hasLinks ? CoreThread.context(internal) : internal.createEventLoopContext();
     Runtime jvm = Runtime.getRuntime();
-    return new Platform(new ContextClock(internal.createEventLoopContext()), new SecureRandom(),
-        () -> jvm.totalMemory() - jvm.freeMemory(), network);
+    return new Platform(new ContextClock(core), new SecureRandom(), () -> jvm.totalMemory() - jvm.freeMemory(),
+        hasLinks ? Optional.of(withLinks(core, journal)) : vertx.isClustered() ? onEventBus(internal)
+            : Optional.empty());
+  }
+
+  private static Network withLinks(ContextInternal core, Journal journal) {
+    HazelcastMember member = (HazelcastMember) core.owner().clusterManager();
+    ClusterNetwork network = new ClusterNetwork(core, member, journal instanceof ClusterJournal log ? log : null);
+    return new Network(member.getNodeId(), network.members(), network);
+  }
+
+  private static Optional<Network> onEventBus(VertxInternal vertx) {
+    String nodeId = vertx.clusterManager().getNodeId();
+    return Cluster.memberOf(vertx).map(member -> new Network(nodeId, new ClusterMembers(vertx, member),
+        new BusTransport(vertx, nodeId)));
   }
 
   /** An id that nobody can guess. */

@@ -19,6 +19,7 @@ import io.holdfast.journal.raft.VoterAddresses;
 import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.LinkTaker;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.wire.ClusterIdentity;
@@ -321,6 +322,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public int port() {
     return port;
+  }
+
+  /** The links between nodes share the {@link #port}. Call this after the start. */
+  @ApiStatus.Internal
+  public void passLinksTo(LinkTaker taker) {
+    server.transport().passLinksTo(taker);
   }
 
   /** Says where a voter listens now. */

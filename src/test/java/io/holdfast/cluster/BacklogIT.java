@@ -34,7 +34,7 @@ class BacklogIT {
   private static final int JOB_BYTES = 10_000;
   /** With the optimizing compiler, which pays for so many bytes. */
   private static final String SINGLE = "-XX:+UseSerialGC -Xmx96m";
-  private static final String VOTER = "-XX:+UseSerialGC -Xmx128m -Dhazelcast.partition.count=13 "
+  private static final String VOTER = "-XX:+UseSerialGC -Xmx128m "
       + "-Dholdfast.test.electionTimeoutMs=3000";
   private static final int JOBS = 30_000;
 

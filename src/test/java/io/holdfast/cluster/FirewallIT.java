@@ -3,9 +3,11 @@ package io.holdfast.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.cli.ShopExample;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.HostNetwork;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedLock;
@@ -18,13 +20,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three hosts, each behind the firewall of docs/cluster.md. No other port is open but that of the bridge. */
+/** Hosts, each behind the firewall of docs/cluster.md. No other port is open but that of the bridge. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
@@ -34,39 +37,47 @@ class FirewallIT {
   private static final int BRIDGE = 7870;
   private static final Pattern RULES = Pattern.compile("(?s)```nft\n(.*?)```");
   private static final String OWNS = "this host owns the objects of the cluster now";
+  private static final String NO_HAZELCAST = "Hazelcast does not work at this host";
 
   @TempDir
   Path directory;
+  private final List<HostProcess> all = new ArrayList<>();
   private final List<HostProcess> hosts = new ArrayList<>();
   private HostNetwork network;
   private Vertx vertx;
 
   @BeforeEach
-  void build() throws IOException {
+  void build() throws Exception {
     HostNetwork.assumePossible();
-    network = HostNetwork.open(HOSTS);
+    network = HostNetwork.open(HOSTS + 1);
     vertx = Vertx.vertx();
     assumeTrue(network.canLosePackets(), "nft is not installed");
     Path secret = Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     Path settings = Files.writeString(directory.resolve("holdfast.json"),
         "{\"logLevels\": [\"com.hazelcast.internal.cluster=info\"]}");
+    Path classes = directory.resolve("classes");
+    ShopExample.compile(classes);
     List<String> seeds = new ArrayList<>();
     for (int i = 0; i < HOSTS; i++) {
       seeds.add(network.address(i) + ":" + CLUSTER);
     }
-    for (int i = 0; i < HOSTS; i++) {
+    for (int i = 0; i <= HOSTS; i++) { // the last comes later, and is in nobody's list
       network.filter(i, documentedRules());
-      hosts.add(new HostProcess(directory.resolve("host" + i), List.of("--cluster", seeds.get(i), "--join",
-          String.join(",", seeds), "--expect", "3", "--cluster-secret-file", secret.toString(), "--bridge",
-          network.address(i) + ":" + BRIDGE, "--python", "off", "--config", settings.toString())).on(network.on(i)));
+      all.add(new HostProcess(directory.resolve("host" + i), List.of("--cluster", network.address(i) + ":" + CLUSTER,
+          "--join", i < HOSTS ? String.join(",", seeds) : seeds.get(0), "--expect", "3", "--cluster-secret-file",
+          secret.toString(), "--bridge", network.address(i) + ":" + BRIDGE, "--python", "off", "--config",
+          settings.toString(), "--classpath", classes.toString(), "--actors", "shop.CartActor,shop.StockActor",
+          "--declare", "abandoned=queue")).on(network.on(i))
+          .byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dshop.patience=1"));
     }
+    hosts.addAll(all.subList(0, HOSTS));
   }
 
   /** With the addresses of this network, and as strict as can be. */
   private String documentedRules() throws IOException {
     Matcher block = RULES.matcher(Files.readString(Path.of("docs/cluster.md")));
     assertThat(block.find()).as("the page has the rules").isTrue();
-    String rules = block.group(1);
+    String rules = block.group(1).replace("10.0.0.3", "10.0.0.3, " + network.address(HOSTS));
     for (int i = 0; i < HOSTS; i++) {
       rules = rules.replace("10.0.0." + (i + 1), network.address(i));
     }
@@ -75,7 +86,7 @@ class FirewallIT {
 
   @AfterEach
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
+    all.forEach(HostProcess::close);
     if (network != null) {
       network.close();
       Calls.await(vertx.close(), "the end of Vert.x");
@@ -91,14 +102,49 @@ class FirewallIT {
     return hosts.stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
   }
 
-  @Test
-  void hostsNeedOnlyTheDocumentedPortsAndGoOnWithoutHazelcast() throws Exception {
+  private void startAll() throws Exception {
     for (HostProcess host : hosts) {
       host.start();
     }
     for (HostProcess host : hosts) {
       host.awaitReady();
     }
+  }
+
+  @Test
+  void withoutHazelcastAClusterBeginsComesBackAndGrows() throws Exception {
+    for (int i = 0; i <= HOSTS; i++) {
+      network.filter(i, "insert rule inet holdfast input tcp dport { 7880, 8210 } drop\n");
+    }
+    startAll();
+    SharedObjects objects = Calls.await(SharedObjects.connect(vertx, BridgeAddress.of(String.join(",",
+        IntStream.range(0, HOSTS).mapToObj(i -> network.address(i) + ":" + BRIDGE).toList()), HostProcess.KEY)),
+        "a connection");
+    Shoppers shoppers = new Shoppers(vertx, objects, 200);
+    shoppers.awaitCalls(50);
+    for (HostProcess host : hosts) {
+      host.kill();
+    }
+    startAll();
+    shoppers.awaitCalls(50);
+
+    HostProcess fourth = all.get(HOSTS);
+    hosts.add(fourth);
+    assertThat(fourth.start().awaitReady().getJsonObject("cluster").getInteger("members")).isEqualTo(HOSTS + 1);
+    SharedObjects atFourth = connect(fourth, 0);
+    Calls.await(atFourth.host().clusterAdd(network.address(HOSTS) + ":" + CLUSTER), "a vote for the fourth");
+    shoppers.awaitCalls(50);
+    shoppers.audit();
+
+    fourth.await("the word on Hazelcast", line -> line.contains(NO_HAZELCAST));
+    assertThat(Calls.await(atFourth.host().clusterStatus(), "the status").summary())
+        .startsWith("The cluster survives the loss of any one host").contains(NO_HAZELCAST, "event-bus messages");
+    assertThat(fourth.log()).containsOnlyOnce(NO_HAZELCAST);
+  }
+
+  @Test
+  void hostsNeedOnlyTheDocumentedPortsAndGoOnWithoutHazelcast() throws Exception {
+    startAll();
     HostProcess restarted = leader();
     restarted.kill();
     assertThat(restarted.start().awaitReady().getJsonObject("cluster").getInteger("voters")).isEqualTo(HOSTS);
@@ -111,6 +157,7 @@ class FirewallIT {
         Calls.await(holders.get(holders.size() - 1).lock("of-" + host).acquire(), "a lock at " + host);
         clients.add(new CountingClient(connect(host, BridgeAddress.DEFAULT_LEASE_MS), "at-" + host));
       }
+      restarted.await("all members of Hazelcast", line -> line.contains("Members {size:3,"));
       blockHazelcast();
       for (CountingClient client : clients) {
         client.awaitAnswer();

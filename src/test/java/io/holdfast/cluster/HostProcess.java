@@ -92,7 +92,7 @@ public final class HostProcess {
 
   public HostProcess start() throws IOException {
     List<String> command = launcher != null ? new ArrayList<>(List.of(launcher.toString()))
-        : HostJvm.commandInCluster("-Xmx256m");
+        : HostJvm.command("-Xmx256m");
     command.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? classPath : each);
     command.addAll(List.of("serve", "--data", data().toString()));
     if (!arguments.contains("--http")) {

@@ -32,13 +32,11 @@ class PartitionedShopIT {
   private static final int PARTITIONS = 12;
   /** Six hosts share the processors. So they wait longer before an election, and the customers take their time. */
   private static final String JAVA_OPTIONS = HostJvm.SHORT_LIVED + " -Xmx256m -Dshop.patience=1"
-      + " -Dholdfast.test.electionTimeoutMs=2000 -Dhazelcast.partition.count=13";
+      + " -Dholdfast.test.electionTimeoutMs=2000";
   private static final long PAUSE_MS = 200;
   /** What Vert.x says about a machine that gives its threads no time. {@code EventLoopsIT} judges event loops. */
   private static final Pattern OF_MACHINE = Pattern.compile("VertxException: Thread blocked(\n\tat .*)*+");
-  /** Not Hazelcast's one line about a member that it has lost: on such a machine it misses heartbeats, and recovers. */
-  private static final Pattern TROUBLE = Pattern.compile(
-      " ERROR (?!c\\.h\\.|i\\.v\\.s\\.c\\.)|^\\s+at |^Exception in thread");
+  private static final Pattern TROUBLE = Pattern.compile(" ERROR |^\\s+at |^Exception in thread");
 
   @TempDir
   private Path directory;

@@ -102,6 +102,30 @@ class ReleasedUpgradeIT {
     assertThat(pending("check", hosts.get(2))).isEqualTo("all work is done");
   }
 
+  /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"6277ddce", "2fe021ff"})
+  void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
+    Path jar = RELEASED.resolve(version).resolve("host.jar");
+    startCluster(jar);
+    List<HostProcess> hosts = cluster.hosts();
+    for (HostProcess host : hosts) {
+      clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
+          "at-" + host));
+    }
+    upgrade(hosts.get(0));
+    upgrade(hosts.get(1));
+    makeLeader(hosts.get(1));
+
+    hosts.get(1).stop();
+    hosts.get(1).replaceClassPath(jar + File.pathSeparator + Files.readString(directory.resolve("libraries")).strip());
+    assertThat(hosts.get(1).start().awaitReady().getString("version"))
+        .isEqualTo(packageOf(jar).getImplementationVersion());
+    hosts.get(2).stop();
+    requireThatNoCallFailed();
+  }
+
   @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = "6277ddce")

@@ -51,11 +51,6 @@ final class ThreeHosts implements Victim {
   private static final int MOST_LOOKS = 12;
   /** The others take a host for dead after 10 s, and end the sessions of its stock clients. */
   private static final int CUT_OFF_MS = 16_000;
-  /**
-   * Hosts serve again before the halves of Hazelcast have merged. Another split meanwhile can stall it for minutes, and
-   * a host may not be let in meanwhile: a limit that docs/cluster.md names.
-   */
-  private static final int MERGE_MS = 8_000;
   /** Hosts that took each other for dead have met again after this. */
   private static final long CALM_NS = TimeUnit.SECONDS.toNanos(15);
   private static final Set<Fault> LEAVE_THE_NETWORK_ALONE = Set.of(Fault.KILLED, Fault.STOPPED, Fault.FULL);
@@ -228,7 +223,7 @@ final class ThreeHosts implements Victim {
         .toList());
     List<String> command = new ArrayList<>(network.on(host));
     command.addAll(List.of("sh", "-c", "exec \"$@\" 2>>" + log(host).getFileName(), "sh"));
-    List<String> java = HostJvm.commandInCluster("-Xmx256m", "-Dhazelcast.logging.type=slf4j",
+    List<String> java = HostJvm.command("-Xmx256m", "-Dhazelcast.logging.type=slf4j",
         "-Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory",
         "-Dlogback.configurationFile=" + Path.of("conf", "logback.xml").toAbsolutePath());
     if (!patches.isEmpty()) {
@@ -315,7 +310,6 @@ final class ThreeHosts implements Victim {
     if (isWatched && fault == Fault.CUT_OFF) {
       heal();
       onlookers.requireService(struck.get(0), Optional.empty(), "after " + what);
-      pause(MERGE_MS);
     } else if (isWatched && fault == Fault.FULL && struck.get(0) != WITHOUT_VOTE && random.nextBoolean()) {
       disks.heal();
       int other = hosts.stream().skip(1).filter(host -> host != WITHOUT_VOTE).findFirst().orElseThrow();

@@ -63,7 +63,7 @@ class ClusterMembersTest {
 
   private static Config config(ClusterOptions options) {
     Config config = ClusterConfig.of(options);
-    ClusterMembers.describe(config, options);
+    ClusterMembers.describe(config, options, "of-a-test");
     return config;
   }
 

@@ -46,7 +46,8 @@ class HostPackagesTest {
   @Test
   void theCoreKnowsNeitherRatisNorHazelcast() {
     noClasses().that(CORE).should().dependOnClassesThat(resideInAnyPackage("org.apache.ratis..", "com.hazelcast..",
-        ROOT + ".hazelcast", "io.holdfast.journal.raft").or(belongToAnyOf(ClusterJournal.class))).check(CLASSES);
+        ROOT + ".hazelcast", ROOT + ".network", "io.holdfast.journal.raft")
+        .or(belongToAnyOf(ClusterJournal.class))).check(CLASSES);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.holdfast.host;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -8,7 +7,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -122,21 +120,7 @@ public final class LocalCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    List<HazelcastInstance> members = started.stream().flatMap(vertx -> Cluster.memberOf(vertx).stream()).toList();
-    List<Future<Void>> closing = started.stream().map(Vertx::close).toList();
-    // Hazelcast waits for members that were killed or paused, several times in a row.
-    try {
-      await(Future.join(closing), "the end of the cluster", Duration.ofSeconds(60));
-    } catch (AssertionError late) {
-      System.err.println("the nodes, in the order of their starts: " + closing);
-      Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)).forEach(System.err::print);
-      if (!(late.getCause() instanceof TimeoutException)) {
-        throw late;
-      }
-      // A member may wait for minutes for others that left at the same moment. Any other wait outlasts this, and fails.
-      members.forEach(member -> member.getLifecycleService().terminate());
-      await(Future.join(closing).otherwiseEmpty(), "the end of the cluster, without Hazelcast");
-    }
+    await(Future.join(started.stream().map(Vertx::close).toList()), "the end of the cluster");
     directories.forEach(LocalCluster::delete);
   }
 

@@ -35,13 +35,6 @@ public final class HostJvm {
     return command;
   }
 
-  /** The same for a host whose cluster has no other nodes than such hosts. */
-  public static List<String> commandInCluster(String... options) {
-    List<String> command = command(options);
-    command.add(1, "-Dhazelcast.partition.count=13"); // it moves its 271 partitions whenever a host comes or goes
-    return command;
-  }
-
   /** The command {@code java} for any program that uses Holdfast, up to the program's class or source file. */
   public static List<String> java(String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));

@@ -180,18 +180,8 @@ final class SimulatedNetwork {
       }
 
       @Override
-      public String address(String node) {
-        return found.contains(node) ? "machine-" + plugs.get(node).host.machine + ":7880" : "";
-      }
-
-      @Override
-      public boolean isWithoutLog(String node) {
-        return false;
-      }
-
-      @Override
-      public boolean areAllPlain() {
-        return false;
+      public String ownAddress() {
+        return "machine-" + host.machine + ":7880";
       }
 
       @Override

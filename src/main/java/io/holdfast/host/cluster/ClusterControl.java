@@ -109,6 +109,12 @@ public final class ClusterControl {
   }
 
   public ClusterStatus status() {
+    ClusterStatus status = statusOfVotes();
+    return peers.problemOfDiscovery().map(problem -> new ClusterStatus(status.hosts(), status.available(),
+        status.spare(), status.summary() + " " + problem, status.partitioning())).orElse(status);
+  }
+
+  private ClusterStatus statusOfVotes() {
     if (isDivided()) {
       return survival(partitions()).status();
     }
@@ -137,7 +143,7 @@ public final class ClusterControl {
     boolean hasOwner = owner().isPresent()
         && partitions().stream().limit(1).noneMatch(zero -> zero.leader().isEmpty() && zero.spare() < 0);
     return hasOwner ? Optional.empty()
-        : Optional.of(status()).filter(status -> !status.available()).map(ClusterStatus::summary);
+        : Optional.of(statusOfVotes()).filter(status -> !status.available()).map(ClusterStatus::summary);
   }
 
   /** Says which partitions are stopped. Empty if none is, or only for the moment that a change of its leader takes. */

@@ -180,7 +180,6 @@ public final class ClusterDirectory implements Directory {
   private void lookWhileStarting() {
     lookWhoBegins();
     division.look();
-    // A member that has found nobody at first meets the others only when Hazelcast merges them.
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
     if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && hasPartitions()) {
       ready.tryComplete();

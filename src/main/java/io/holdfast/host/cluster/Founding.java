@@ -119,10 +119,10 @@ final class Founding {
       if (!own().voters.isEmpty() && hosts().values().stream().anyMatch(host -> host.cluster().equals(own.cluster))) {
         step(() -> begin(own));
       }
-    } else if (expected > 0 && peers.haveMet() && (members.hasSearchedAll() || peers.hasWaitedLongEnough())) {
+    } else if (expected > 0 && peers.haveMet()) {
       Founders founders = new Founders(leadership.nodeId(), hosts(), members.seeds(), expected);
       founders.whoIsMissing().ifPresent(this::warn);
-      if (founders.areThere()) {
+      if (founders.areThere() && (members.hasSearchedAll() || peers.hasWaitedLongEnough())) {
         found(founders);
       }
     }

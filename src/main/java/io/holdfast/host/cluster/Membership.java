@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Finds the nodes that may belong to the cluster. Whether one is alive, only its link can say. Thread-safe. */
+/**
+ * Finds the nodes that may belong to the cluster. Whether one is alive, only its link can say. The core's thread uses
+ * it; any thread may ask for {@link #nodes}, {@link #ownAddress} and {@link #problem}.
+ */
 @ApiStatus.Internal
 public interface Membership {
   /** An address of {@code --join}. @param node the one that was found there; empty if none is now */
@@ -25,19 +28,32 @@ public interface Membership {
     return true;
   }
 
-  /** Whether it has also used its slow ways to find those that have not answered, so that it may begin a cluster. */
+  /** Begins its slow ways to find those that have not answered. Returns whether it is done, and may found a cluster. */
   default boolean hasSearchedAll() {
     return true;
   }
 
-  /** Where the node was found, as host:port; empty if it is not found now. */
-  String address(String node);
+  /** Where this node is in the cluster, as host:port. */
+  String ownAddress();
+
+  /** A voter has said that it listens there. */
+  default void met(String host, int port) {
+  }
 
   /** Whether the node was started as a host of a cluster without a log. */
-  boolean isWithoutLog(String node);
+  default boolean isWithoutLog(String node) {
+    return false;
+  }
 
   /** Whether the program of each node has made its Vert.x itself, and so none has a secret. */
-  boolean areAllPlain();
+  default boolean areAllPlain() {
+    return false;
+  }
+
+  /** What the operator should know of a way of finding nodes that does not work; empty if all do. */
+  default Optional<String> problem() {
+    return Optional.empty();
+  }
 
   /** Why this node does not belong to those that were there before it; empty if it does. */
   default Optional<String> refusal() {

@@ -21,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param written that in which its log is written; 0 if it has none
  * @param owner the node that it takes for the owner of the objects; empty if it knows none
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
- * @param consents whether it takes part in {@link Founding}
+ * @param consents whether it takes part in {@link Founding}, and takes links: false for voters of 0.2 and 0.3
  * @param share its part in the other partitions; all else is about partition 0
  */
 @ApiStatus.Internal

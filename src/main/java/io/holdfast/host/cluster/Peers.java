@@ -193,11 +193,14 @@ final class Peers {
     if (log != null && said.canVote()) {
       log.found(said.voter(), said.host(), said.port(), isNew);
     }
+    if (said.consents()) { // earlier versions take no links
+      members.met(said.host(), said.port());
+    }
     listener.met(node, said, isNew);
     return said;
   }
 
-  /** A message could not be sent. Without Hazelcast, a plain event bus never finds the way again. */
+  /** A message could not be sent. There is no way to a node that is not found any more. */
   void unreachable(String node, Throwable why) {
     if (why instanceof Transport.Refused || !members.nodes().contains(node)) {
       left(node);
@@ -263,7 +266,7 @@ final class Peers {
   private Peer self(String receiver) {
     Share share = own.share(receiver);
     String leader = Objects.requireNonNullElse(leadership.leader(), "");
-    String address = members.address(nodeId);
+    String address = members.ownAddress();
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
@@ -276,6 +279,11 @@ final class Peers {
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   Optional<String> problem() {
     return own.problem();
+  }
+
+  /** See {@link Membership#problem}. */
+  Optional<String> problemOfDiscovery() {
+    return members.problem();
   }
 
   /** Whether the node is in the cluster, or is found and may be about to say hello. */

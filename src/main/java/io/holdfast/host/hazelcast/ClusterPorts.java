@@ -1,10 +1,12 @@
 package io.holdfast.host.hazelcast;
 
 import io.holdfast.host.ClusterOptions;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -64,6 +66,27 @@ public enum ClusterPorts {
     }
     warning.accept(problem + "; it takes any free port, so set " + setting + " if there is a firewall");
     return 0;
+  }
+
+  /**
+   * Keeps the port of Hazelcast until it joins, so that a second host with the same address fails at its start. Whoever
+   * connects meanwhile is refused. Blocks.
+   */
+  static Closeable hold(ClusterOptions options) throws IOException {
+    InetSocketAddress address = new InetSocketAddress(options.getHost(), options.getPort());
+    try (ServerSocket trial = new ServerSocket()) {
+      trial.bind(address);
+    }
+    Socket held = new Socket();
+    try {
+      held.setReuseAddress(true); // the connections of a killed process linger for a minute
+      held.bind(address);
+      held.setReuseAddress(false);
+      return held;
+    } catch (IOException e) {
+      held.close();
+      throw e;
+    }
   }
 
   private OptionalInt given(ClusterOptions options) {

@@ -39,6 +39,8 @@ public final class BusTransport implements Transport {
       String from = message.headers().get(FROM_HEADER);
       if (from == null || message.body() == null) {
         log.warn("{}: a message without sender or body was dropped", nodeId);
+      } else if (message.body().length() == 0) {
+        message.reply(null);
       } else {
         receiver.accept(from, message.body());
       }
@@ -50,6 +52,11 @@ public final class BusTransport implements Transport {
   public Future<Void> send(String node, Buffer message) {
     return bus.<Buffer>sender(ADDRESS_PREFIX + node, fromHere).write(message).recover(e -> Future.failedFuture(
         e instanceof ConnectException && !(e instanceof ConnectTimeoutException) ? new Refused(e.getMessage()) : e));
+  }
+
+  /** Completes when the node has got all that was sent before. Hosts of versions 0.2 and 0.3 do not answer. */
+  public Future<?> flush(String node) {
+    return bus.request(ADDRESS_PREFIX + node, Buffer.buffer(), fromHere);
   }
 
   @Override

@@ -32,6 +32,7 @@ public final class RemoteNode {
   private static final long DEADLINE_GRACE_MS = 1_000;
   /** How soon an answer is sent again that could not leave. */
   private static final long RESEND_MS = 100;
+  private static final int SHORT_ANSWER_BYTES = 1_024;
   /** How long a call waits for a node that is no member: it may be about to join. */
   private static final long STRANGER_MS = 3_000;
 
@@ -74,6 +75,7 @@ public final class RemoteNode {
   private final AtomicLong ids;
   private final Clock clock;
   private final Predicate<String> isMember;
+  private final Transport transport;
   private final Outbox outbox;
   private final ConcurrentHashMap<Long, SentCall> outgoing = new ConcurrentHashMap<>();
   private final AtomicInteger questions = new AtomicInteger(); // among them
@@ -90,6 +92,7 @@ public final class RemoteNode {
       Predicate<String> isMember, Consumer<Throwable> unreachable) {
     this.node = node;
     this.nodeId = nodeId;
+    this.transport = transport;
     this.ids = ids;
     this.clock = clock;
     this.isMember = isMember;
@@ -173,7 +176,7 @@ public final class RemoteNode {
       case LinkMessage.ERR -> answered(id, sent -> sent.call.fail(message.failure));
       case LinkMessage.NOT_HERE -> answered(id, sent -> sent.fate.notHere(message.at));
       case LinkMessage.MOVED -> answered(id, sent -> sent.fate.lost(message.mayHaveRun, "node " + node
-          + " no longer has the object of " + sent.call));
+          + " no longer has the object of " + sent.call + ", or too many of its answers wait for this node"));
       case LinkMessage.FORGOTTEN -> forgotten(id);
       case LinkMessage.CHECK -> {
         if (!incoming.containsKey(id)) {
@@ -275,9 +278,12 @@ public final class RemoteNode {
     return call;
   }
 
+  /** Answers must not fill the heap while the other node reads none. It repeats the call if that does no harm. */
   void answer(long id, Buffer frame) {
     incoming.remove(id);
-    outbox.add(frame);
+    boolean hasRoom = frame.length() <= SHORT_ANSWER_BYTES
+        || transport.backlog(node) < Transport.MOST_BACKLOG_BYTES / 2;
+    outbox.add(hasRoom ? frame : LinkMessage.moved(id, true));
   }
 
   // ---------------------------------------------------------------- lost messages

@@ -11,6 +11,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface Transport {
+  /** So many bytes may wait for one node. Then {@link #send} fails until it has taken half of them. */
+  long MOST_BACKLOG_BYTES = Math.max(4L * Outbox.LONGEST_FRAME, Runtime.getRuntime().maxMemory() / 8);
+
   /** Passes on each message with the id of its sender. Call it again if others may have lost the way to this node. */
   Future<Void> listen(BiConsumer<String, Buffer> receiver);
 
@@ -24,6 +27,11 @@ public interface Transport {
   /** Whether the node has missed several heartbeats; false if this transport has none. Callable from any thread. */
   default boolean isSilent(String node) {
     return false;
+  }
+
+  /** The bytes that wait for the node; 0 if this transport cannot tell. Callable from any thread. */
+  default long backlog(String node) {
+    return 0;
   }
 
   /** Stops to listen. */

@@ -1,6 +1,5 @@
 package io.holdfast.host.session;
 
-import com.hazelcast.cluster.Member;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;

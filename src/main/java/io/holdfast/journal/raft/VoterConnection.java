@@ -2,8 +2,10 @@ package io.holdfast.journal.raft;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -22,6 +24,7 @@ final class VoterConnection {
   static final int LONGEST_BYTES = 64 << 20;
   /** A TLS record. Each counts as progress, so a long frame may take its time. */
   private static final int PIECE_BYTES = 16 << 10;
+  private static final byte TLS_HANDSHAKE = 0x16;
   static final long BUSY_EVERY_MS = 100;
 
   /** What a frame is. Its position here is its byte on the wire: add new ones at the end. */
@@ -63,11 +66,27 @@ final class VoterConnection {
     channel.socket().connect(address, timeoutMs);
   }
 
+  /** Of a connection that was accepted: waits for its first byte. Returns false if that does not begin TLS. */
+  boolean beginsWithTls() throws IOException {
+    int first = channel.socket().getInputStream().read();
+    if (first < 0) {
+      throw new EOFException();
+    }
+    return first == TLS_HANDSHAKE;
+  }
+
+  SocketChannel channel() {
+    return channel;
+  }
+
+  /** @param asClient if not, {@link #beginsWithTls} has read the first byte */
   void shakeHands(SSLContext tls, boolean asClient) throws IOException {
     channel.socket().setTcpNoDelay(true);
     channel.socket().setKeepAlive(true);
-    SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(channel.socket(), "voter",
-        channel.socket().getPort(), true);
+    SSLSocket secure = (SSLSocket) (asClient
+        ? tls.getSocketFactory().createSocket(channel.socket(), "voter", channel.socket().getPort(), true)
+        : tls.getSocketFactory().createSocket(channel.socket(), new ByteArrayInputStream(new byte[] {TLS_HANDSHAKE}),
+            true));
     secure.setUseClientMode(asClient);
     secure.setNeedClientAuth(true);
     secure.setEnabledProtocols(new String[] {"TLSv1.3"});

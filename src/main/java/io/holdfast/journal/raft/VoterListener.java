@@ -4,10 +4,12 @@ import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.journal.raft.VoterConnection.VoterFrame;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.LinkTaker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
@@ -26,7 +28,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
  * Answers the requests of other voters. Each connection has a thread, and one request at a time. All partitions of a
- * host share the listener of partition 0.
+ * host share the listener of partition 0, and so do the links between nodes.
  */
 final class VoterListener {
   /** Each other voter needs three at most. Beyond this, a new connection displaces a stranger, or the most silent. */
@@ -64,6 +66,7 @@ final class VoterListener {
   private final ServerSocketChannel socket;
   private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
+  private volatile LinkTaker links = SocketChannel::close;
 
   /**
    * @param address with port 0 for any free one
@@ -88,6 +91,10 @@ final class VoterListener {
 
   InetSocketAddress address() {
     return (InetSocketAddress) socket.socket().getLocalSocketAddress();
+  }
+
+  void passLinksTo(LinkTaker taker) {
+    links = taker;
   }
 
   void add(String voter, Addressee addressee) {
@@ -119,6 +126,11 @@ final class VoterListener {
     FrameKind last = null;
     Addressee addressee = first;
     try {
+      if (!connection.beginsWithTls()) {
+        links.accept(connection.channel());
+        connections.remove(connection);
+        return;
+      }
       connection.shakeHands(tls, false);
       while (socket.isOpen()) {
         VoterFrame request = connection.readRequest();
@@ -129,7 +141,9 @@ final class VoterListener {
     } catch (IOException | InterruptedException over) {
       // a voter connects again, and a stranger is not worth a line
     } finally {
-      end(connection);
+      if (connections.contains(connection)) {
+        end(connection);
+      }
     }
     if (last != null) {
       addressee.whenClosed.accept(last);

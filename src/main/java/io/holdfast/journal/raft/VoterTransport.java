@@ -3,6 +3,7 @@ package io.holdfast.journal.raft;
 import io.holdfast.journal.raft.VoterConnection.FrameKind;
 import io.holdfast.journal.raft.VoterConnection.VoterFrame;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.LinkTaker;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -266,6 +267,11 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       other.close();
     }
     return other;
+  }
+
+  /** After the start. */
+  public void passLinksTo(LinkTaker taker) {
+    listener.passLinksTo(taker);
   }
 
   /** The voter has come, perhaps at another port. Returns at once. */

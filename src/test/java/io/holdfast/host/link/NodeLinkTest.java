@@ -22,6 +22,7 @@ import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ class NodeLinkTest {
   private final Vertx vertx = Vertx.vertx();
   private final AtomicBoolean losing = new AtomicBoolean();
   private final List<Call> received = new CopyOnWriteArrayList<>();
+  private volatile long backlog;
   private NodeLink asking;
   private NodeLink answering;
 
@@ -50,9 +52,15 @@ class NodeLinkTest {
     answering = link("answering");
   }
 
+  private Transport transport(String node) {
+    Transport bus = new BusTransport(vertx, node);
+    return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Transport.class},
+        (proxy, method, arguments) -> method.getName().equals("backlog") ? backlog : method.invoke(bus, arguments));
+  }
+
   private NodeLink link(String node) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-    NodeLink link = new NodeLink(new BusTransport(vertx, node), node, other -> true, new ContextClock(context));
+    NodeLink link = new NodeLink(transport(node), node, other -> true, new ContextClock(context));
     link.answer("echo", (from, arguments) -> Future.succeededFuture(Value.list(arguments.values())));
     await(link.open(call -> {
       received.add(call);
@@ -92,6 +100,17 @@ class NodeLinkTest {
         .containsExactly(Value.of(1), Value.of("two"));
     there.succeed(Value.of("done"));
     assertThat(await(call.answer(), "the answer")).isEqualTo(Value.of("done"));
+  }
+
+  @Test
+  void longAnswersAreNotKeptForANodeThatReadsNone() {
+    backlog = Transport.MOST_BACKLOG_BYTES / 2;
+    TestCall large = forward("dict", "get");
+    TestCall small = forward("dict", "get");
+    arrived(1).succeed(Value.of("x".repeat(2_000)));
+    arrived(2).succeed(Value.of("x"));
+    assertThat(await(small.answer(), "the short answer")).isEqualTo(Value.of("x"));
+    assertThat(large.answer().cause()).isInstanceOf(Unknown.class).hasMessageContaining("too many of its answers");
   }
 
   @Test

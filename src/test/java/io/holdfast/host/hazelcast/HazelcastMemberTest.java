@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.spi.impl.operationservice.AbstractLocalOperation;
@@ -22,7 +24,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,16 +41,19 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where the event bus listens, and how it reaches the links of other nodes. */
+/** How a node joins Hazelcast, where its event bus listens, and how that reaches the links of other nodes. */
 @ReleaseTest
 @StartsCluster
-class NodeDiscoveryTest {
+class HazelcastMemberTest {
   private final List<Vertx> started = new ArrayList<>();
+  private final List<HazelcastInstance> members = new ArrayList<>();
   private final List<String> received = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stop() {
-    started.forEach(vertx -> await(vertx.close().otherwiseEmpty(), "the end of a node"));
+    // A manager whose member was stopped under it fails to leave.
+    started.forEach(vertx -> await(members.isEmpty() ? vertx.close() : vertx.close().otherwiseEmpty(), "the end"));
+    members.forEach(HazelcastInstance::shutdown);
   }
 
   private static ClusterOptions at(int port) {
@@ -56,8 +64,8 @@ class NodeDiscoveryTest {
     return Integer.parseInt(ClusterOfHosts.freeAddress().split(":")[1]);
   }
 
-  private static NodeDiscovery discovery(Vertx vertx) {
-    return (NodeDiscovery) ((VertxInternal) vertx).clusterManager();
+  private static HazelcastClusterManager discovery(Vertx vertx) {
+    return (HazelcastClusterManager) ((VertxInternal) vertx).clusterManager();
   }
 
   private static String link(Vertx vertx) {
@@ -76,8 +84,11 @@ class NodeDiscoveryTest {
         + discovery(first).getHazelcastInstance().getCluster().getLocalMember().getAddress().getPort()));
     VertxOptions vertxOptions = new VertxOptions();
     vertxOptions.getEventBusOptions().setHost("127.0.0.1").setPort(busPort);
+    Config config = ClusterConfig.of(options);
+    ClusterMembers.describe(config, options, "node" + started.size());
+    members.add(Hazelcast.newHazelcastInstance(config));
     started.add(await(Vertx.builder().with(vertxOptions)
-        .withClusterManager(new NodeDiscovery(ClusterConfig.of(options), 2, () -> { })).buildClustered(), "a node"));
+        .withClusterManager(new LinksOnTheBus(members.get(members.size() - 1), 2)).buildClustered(), "a node"));
     return started.get(started.size() - 1);
   }
 
@@ -111,7 +122,8 @@ class NodeDiscoveryTest {
   }
 
   private void leave(Vertx vertx) {
-    await(vertx.close().otherwiseEmpty(), "the end of a node");
+    await(vertx.close(), "the end of a node");
+    discovery(vertx).getHazelcastInstance().shutdown();
     until("it has left", () -> !discovery(started.get(0)).getNodes().contains(discovery(vertx).getNodeId()));
   }
 
@@ -133,11 +145,52 @@ class NodeDiscoveryTest {
     untilWritesFailWith(link(other), ConnectException.class); // so it has tried a new connection
   }
 
+  private Vertx late(ClusterOptions options) {
+    started.add(await(Cluster.start(options, new VertxOptions()), "a node that has not joined"));
+    return started.get(started.size() - 1);
+  }
+
+  private static Object request(Vertx at, String address) {
+    return await(at.eventBus().request(address, ""), "an answer from " + address).body();
+  }
+
+  @Test
+  void whatWasRegisteredBeforeTheJoinIsFoundAfterIt() throws IOException {
+    int port = freePort();
+    Vertx first = join(at(port), new VertxOptions());
+    await(first.eventBus().consumer("far", message -> message.reply("from afar")).completion(), "a consumer");
+    await(first.eventBus().consumer("both", message -> received.add("at the first")).completion(), "a consumer");
+    Vertx late = late(at(freePort()).addSeed("127.0.0.1:" + port));
+    await(late.eventBus().consumer("near", message -> message.reply("from near")).completion(), "a consumer");
+    await(late.eventBus().consumer("both", message -> { }).completion(), "a consumer");
+    await(late.eventBus().consumer("gone", message -> { }).unregister(), "the end of a consumer");
+    late.eventBus().publish("both", "");
+    assertThat(request(late, "near")).isEqualTo("from near");
+    assertThat(discovery(late).getHazelcastInstance()).as("its member").isNull();
+
+    assertThat(request(late, "far")).isEqualTo("from afar");
+    until("all is stored", () -> ((HazelcastMember) discovery(late)).trouble().isEmpty());
+    assertThat(request(first, "near")).isEqualTo("from near");
+    assertThatThrownBy(() -> request(first, "gone")).hasMessageContaining("No handlers");
+    late.eventBus().publish("both", "");
+    until("a message for all", () -> received.contains("at the first"));
+    assertThat(await(late.sharedData().getCounter("hits").compose(Counter::incrementAndGet), "a counter")).isOne();
+  }
+
+  @Test
+  void aNodeThatHasNotJoinedKeepsItsPortAndClosesAtOnce() throws IOException {
+    int port = freePort();
+    Vertx late = late(at(port));
+    assertThatThrownBy(() -> late(at(port))).hasCauseInstanceOf(BindException.class);
+    await(late.close(), "its end");
+    late(at(port));
+  }
+
   @Test
   void aNodeClosesThoughItsLeavingHangs() {
-    Vertx vertx = node(0);
+    Vertx vertx = join(at(0), new VertxOptions());
     HazelcastInstance member = discovery(vertx).getHazelcastInstance();
-    synchronized (discovery(vertx)) { // it leaves with this lock, and keeps it if Hazelcast never answers
+    synchronized (await(((HazelcastMember) discovery(vertx)).whenJoined(), "its manager")) { // it leaves with this lock
       await(vertx.close(), "its end");
     }
     assertThat(member.getLifecycleService().isRunning()).isFalse();

@@ -1,0 +1,287 @@
+package io.holdfast.host.network;
+
+import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.cluster.Membership;
+import io.holdfast.host.cluster.NodeTraits;
+import io.holdfast.host.hazelcast.ClusterMembers;
+import io.holdfast.host.hazelcast.HazelcastMember;
+import io.holdfast.host.link.BusTransport;
+import io.holdfast.host.link.ContextClock;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.Transport;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.write.ReplicatedLog.Note;
+import io.holdfast.object.Clock;
+import io.holdfast.wire.LruMap;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a node with a secret finds and reaches the others: on its {@link Links}, and on the event bus if there is no
+ * link. That is so for hosts of versions 0.2 and 0.3, for two nodes of which neither has a log, and for a moment when
+ * Hazelcast has found a voter that no address led to. Runs on the core's thread, but for what the interfaces allow.
+ */
+@ApiStatus.Internal
+public final class ClusterNetwork implements Transport {
+  private static final Logger log = LoggerFactory.getLogger(ClusterNetwork.class);
+  /** Hazelcast takes seconds of processor time, so it waits until the host is ready, or seems to need it. */
+  private static final int TICKS_ALONE = 8;
+  private static final int TICKS_TO_HAZELCAST = 40;
+  private static final long LONGEST_SWITCH_MS = 2_000;
+  private static final int MOST_GONE = 1_000;
+
+  private final ContextInternal context;
+  private final Scheduler clock;
+  private final ClusterOptions options;
+  private final HazelcastMember hazelcast;
+  private final ClusterJournal journal; // null if this node has no log
+  private final String nodeId;
+  private final String address;
+  private final Places places;
+  private final BusTransport bus;
+  private final BusWatch watch;
+  private final Set<String> onBus = new HashSet<>(); // nodes whose latest message from here has taken that way
+  /** Nodes whose process has ended. Hazelcast notices that later. */
+  private final Map<String, Throwable> gone = Collections.synchronizedMap(new LruMap<>(MOST_GONE));
+  private volatile Links links; // null until it listens
+  private volatile ClusterMembers members; // null until Hazelcast has joined
+  private volatile Runnable changed = () -> { };
+  private BiConsumer<String, Buffer> receiver;
+  private Clock.Timer ticker = () -> { };
+  private List<String> stored = List.of();
+  private int ticks;
+  private boolean isClosed;
+
+  /** @param context on a {@link CoreThread} @param journal null if this node has no log */
+  public ClusterNetwork(ContextInternal context, HazelcastMember hazelcast, ClusterJournal journal) {
+    this.context = context;
+    this.hazelcast = hazelcast;
+    this.journal = journal;
+    clock = new ContextClock(context);
+    options = hazelcast.options();
+    nodeId = hazelcast.getNodeId();
+    address = hazelcast.address();
+    places = new Places(options);
+    bus = new BusTransport(context.owner(), nodeId);
+    watch = new BusWatch(clock::nowMs);
+  }
+
+  public Membership members() {
+    return new Found();
+  }
+
+  @Override
+  public Future<Void> listen(BiConsumer<String, Buffer> next) {
+    boolean isFirst = receiver == null;
+    receiver = next;
+    Future<Void> registered = bus.listen(this::receivedOnBus);
+    return !isFirst ? registered : context.executeBlocking(this::makeLinks, false).compose(made -> {
+      open(made);
+      return registered;
+    });
+  }
+
+  private Links makeLinks() throws IOException {
+    String numeric = InetAddress.getByName(options.getHost()).getHostAddress()
+        + address.substring(address.lastIndexOf(':'));
+    Greeting own = new Greeting(nodeId, UUID.randomUUID().toString(), address, numeric,
+        journal == null ? "" : journal.host() + ":" + journal.port(), NodeTraits.of(options));
+    return new Links(context, clock::nowMs, own, new LinkSocket.Tls(options.getIdentity().sslContext(),
+        context.owner().internalWorkerPool().executor()), places, MOST_BACKLOG_BYTES, new Events());
+  }
+
+  private void open(Links made) {
+    if (isClosed) {
+      return;
+    }
+    links = made;
+    if (journal != null) {
+      journal.passLinksTo(made::accept);
+      stored = journal.note(Note.HOSTS);
+      if (!stored.isEmpty() && stored.get(0).equals(whoStores())) {
+        stored.stream().skip(1).forEach(made::hear);
+      }
+    }
+    hazelcast.joined().onSuccess(member -> clock.run(() -> {
+      if (!isClosed) {
+        members = new ClusterMembers(context.owner(), member);
+        members.listen(() -> changed.run()).onComplete(listening -> changed.run());
+      }
+    }));
+    ticker = clock.every(Links.TICK_MS, this::tick);
+    made.dial();
+  }
+
+  /** A copy of the data directory that is started elsewhere must not look for the hosts of the original. */
+  private String whoStores() {
+    return address + " joins " + String.join(",", options.getSeeds());
+  }
+
+  private void tick() {
+    links.tick(members != null && members.hasFormer());
+    if (++ticks >= (links.nodes().isEmpty() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null
+        || links.hasHeardOfFormer()) {
+      hazelcast.begin();
+    }
+    List<String> found = members == null ? List.of() : members.nodes();
+    onBus.retainAll(found);
+    watch.look(hazelcast.trouble().or(() -> links.nodes().stream().filter(node -> members != null
+        && !found.contains(node)).map(links::to).findFirst().map(link -> "it does not reach the host at "
+        + link.other.address())));
+    List<String> heard = Stream.concat(Stream.of(whoStores()), places.heard().stream()).toList();
+    if (journal != null && heard.size() > 1 && !heard.equals(stored)) {
+      stored = heard;
+      journal.note(Note.HOSTS, heard).onFailure(e -> log.debug("the addresses of the hosts were not stored", e));
+    }
+  }
+
+  @Override
+  public Future<Void> send(String node, Buffer message) {
+    Link link = linkTo(node);
+    Throwable why = link == null ? gone.get(node) : null;
+    if (link != null) {
+      return links.send(link, message);
+    } else if (why != null || hazelcast.getHazelcastInstance() == null) {
+      return Future.failedFuture(why != null ? why : new IOException("there is no link to it"));
+    }
+    onBus.add(node);
+    return bus.send(node, message);
+  }
+
+  private Link linkTo(String node) {
+    return links == null ? null : links.to(node);
+  }
+
+  /** What comes on the bus after the link has brought something is late, and would break the order. */
+  private void receivedOnBus(String node, Buffer message) {
+    Link link = linkTo(node);
+    if (link == null || link.received == 0 || link.needsConnection()) {
+      gone.remove(node);
+      receiver.accept(node, message);
+    }
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    Link link = linkTo(node);
+    return link != null && link.isSilent();
+  }
+
+  @Override
+  public long backlog(String node) {
+    Link link = linkTo(node);
+    return link == null ? 0 : link.bytes();
+  }
+
+  @Override
+  public Future<Void> close() {
+    isClosed = true;
+    ticker.stop();
+    Optional.ofNullable(links).ifPresent(Links::close);
+    return bus.close().eventually(() -> members == null ? Future.succeededFuture() : members.close());
+  }
+
+  private final class Events implements Links.LinkEvents {
+    @Override
+    public void begun(Link link) {
+      gone.remove(link.other.node());
+      if (onBus.remove(link.other.node())) {
+        link.hold(true);
+        clock.atMost(LONGEST_SWITCH_MS, bus.flush(link.other.node()))
+            .onComplete(arrived -> clock.run(() -> link.hold(false)));
+      }
+      changed.run();
+    }
+
+    @Override
+    public void ended(String node, Throwable why) {
+      if (why instanceof Refused) {
+        gone.put(node, why);
+      }
+      changed.run();
+    }
+
+    @Override
+    public void received(String node, Buffer message) {
+      receiver.accept(node, message);
+    }
+  }
+
+  private final class Found implements Membership {
+    @Override
+    public List<String> nodes() {
+      return Stream.of(members == null ? List.<String>of() : members.nodes(), List.of(nodeId),
+          links == null ? List.<String>of() : links.nodes()).flatMap(List::stream).distinct()
+          .filter(node -> !gone.containsKey(node)).toList();
+    }
+
+    @Override
+    public List<Seed> seeds() {
+      return links.seeds();
+    }
+
+    @Override
+    public boolean hasSearched() {
+      return links != null && links.hasTriedAll()
+          && (members != null || !hazelcast.joined().succeeded() && !links.hasHeardOfFormer());
+    }
+
+    /** A host that has not answered may have another port for its log, or an earlier version. */
+    @Override
+    public boolean hasSearchedAll() {
+      List<Seed> seeds = seeds();
+      if (options.getFile() == null && seeds.size() == options.getSeeds().size()
+          && seeds.stream().noneMatch(seed -> seed.node().isEmpty())) {
+        return true;
+      }
+      hazelcast.begin();
+      return members != null;
+    }
+
+    @Override
+    public void met(String host, int port) {
+      links.hear(host + ":" + port);
+    }
+
+    @Override
+    public String ownAddress() {
+      return address;
+    }
+
+    @Override
+    public Optional<String> refusal() {
+      return links.refusal().or(() -> members == null ? Optional.empty() : members.refusal());
+    }
+
+    @Override
+    public Optional<String> problem() {
+      return watch.problem();
+    }
+
+    @Override
+    public Future<Void> listen(Runnable listener) {
+      changed = listener;
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> close() {
+      return listen(() -> { });
+    }
+  }
+}
