@@ -96,11 +96,11 @@ final class ServeCommand implements CliCommand {
   private String cluster;
 
   @Option(names = "--cluster-event-bus-port", paramLabel = "PORT",
-      description = "Take calls of other hosts at this port (default: that of --cluster plus 330).")
+      description = "Open the event bus at this port (default: that of --cluster plus 330).")
   private Long clusterEventBusPort;
 
   @Option(names = "--cluster-log-port", paramLabel = "PORT",
-      description = "Replicate the log at this port (default: that of --cluster plus 660).")
+      description = "Take the log and calls of other hosts at this port (default: that of --cluster plus 660).")
   private Long clusterLogPort;
 
   @Option(names = "--join", paramLabel = "HOST:PORT", split = ",",

@@ -66,11 +66,11 @@ enum Setting {
       "This host's address in its cluster, HOST:PORT. Other hosts must be able to connect to it. Null: this host runs "
           + "alone."),
   CLUSTER_EVENT_BUS_PORT("cluster.eventBusPort", SettingKind.optionalPort(), null,
-      "The port at which other hosts pass calls to this one; 0 for any free port. Null: that of address plus 330, or "
-          + "any free port if that is taken."),
+      "The port of Vert.x's event bus; 0 for any free port. Null: that of address plus 330, or any free port if that "
+          + "is taken."),
   CLUSTER_LOG_PORT("cluster.logPort", SettingKind.optionalPort(), null,
-      "The port at which voters replicate the log; 0 for any free port. Null: that of address plus 660, or any free "
-          + "port if that is taken."),
+      "The port at which voters replicate the log and take calls of other hosts; 0 for any free port. Null: that of "
+          + "address plus 660, or any free port if that is taken."),
   CLUSTER_JOIN("cluster.join", SettingKind.texts(), List.of(),
       "Addresses of some hosts of the cluster. That of this host may be among them."),
   CLUSTER_EXPECT("cluster.expect", SettingKind.whole(0, 9, "hosts"), 0,
