@@ -104,7 +104,7 @@ final class ServeCommand implements CliCommand {
   private Long clusterLogPort;
 
   @Option(names = "--join", paramLabel = "HOST:PORT", split = ",",
-      description = "Some hosts of the cluster; this one may be among them.")
+      description = "The hosts of the cluster; this one may be among them. A later host needs only one.")
   private List<String> join;
 
   @Option(names = "--expect", paramLabel = "HOSTS",

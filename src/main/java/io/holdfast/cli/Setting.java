@@ -72,7 +72,7 @@ enum Setting {
       "The port at which voters replicate the log and take calls of other hosts; 0 for any free port. Null: that of "
           + "address plus 660, or any free port if that is taken."),
   CLUSTER_JOIN("cluster.join", SettingKind.texts(), List.of(),
-      "Addresses of some hosts of the cluster. That of this host may be among them."),
+      "Addresses of the hosts of the cluster. That of this host may be among them. A later host needs only one."),
   CLUSTER_EXPECT("cluster.expect", SettingKind.whole(0, 9, "hosts"), 0,
       "How many hosts begin a new cluster together. 0: one if join names no other host; else this host waits for an "
           + "existing cluster."),

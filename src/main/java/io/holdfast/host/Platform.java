@@ -12,7 +12,6 @@ import io.holdfast.host.network.CoreThread;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.math.BigInteger;
 import java.security.SecureRandom;
@@ -39,16 +38,16 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     VertxInternal internal = (VertxInternal) vertx;
     // Without a cluster, Hazelcast may be missing: it is optional.
     boolean hasLinks = vertx.isClustered() && Cluster.hasLinks(vertx);
-    ContextInternal core = hasLinks ? CoreThread.context(internal) : internal.createEventLoopContext();
+    Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(internal.createEventLoopContext());
     Runtime jvm = Runtime.getRuntime();
-    return new Platform(new ContextClock(core), new SecureRandom(), () -> jvm.totalMemory() - jvm.freeMemory(),
-        hasLinks ? Optional.of(withLinks(core, journal)) : vertx.isClustered() ? onEventBus(internal)
-            : Optional.empty());
+    return new Platform(clock, new SecureRandom(), () -> jvm.totalMemory() - jvm.freeMemory(),
+        hasLinks ? Optional.of(withLinks(internal, journal))
+            : vertx.isClustered() ? onEventBus(internal) : Optional.empty());
   }
 
-  private static Network withLinks(ContextInternal core, Journal journal) {
-    HazelcastMember member = (HazelcastMember) core.owner().clusterManager();
-    ClusterNetwork network = new ClusterNetwork(core, member, journal instanceof ClusterJournal log ? log : null);
+  private static Network withLinks(VertxInternal vertx, Journal journal) {
+    HazelcastMember member = (HazelcastMember) vertx.clusterManager();
+    ClusterNetwork network = new ClusterNetwork(vertx, member, journal instanceof ClusterJournal log ? log : null);
     return new Network(member.getNodeId(), network.members(), network);
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
 import io.holdfast.host.Host;
+import io.holdfast.host.network.CoreThread;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,6 +43,9 @@ final class Health {
       Promise<Void> ran = Promise.promise();
       loop.execute(ran::complete);
       loops.add(ran.future());
+    }
+    if (host.clock() instanceof CoreThread ofCluster) {
+      loops.add(ofCluster.ask(Future::succeededFuture));
     }
     Future.all(loops).timeout(patienceMs, TimeUnit.MILLISECONDS).onComplete(ran -> answer(request, "live",
         ran.succeeded() ? Optional.empty() : Optional.of(loops.stream().filter(loop -> !loop.isComplete()).count()

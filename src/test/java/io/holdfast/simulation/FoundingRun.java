@@ -45,7 +45,7 @@ public final class FoundingRun {
       machines.remove((Integer) SimulatedCluster.VOTERS); // it has no data directory, so need not be in the list
     }
     Collections.shuffle(machines, world.random);
-    cluster.network.seeds = machines;
+    cluster.network.seeds = machines.subList(world.random.nextInt(4) == 0 ? 1 : 0, machines.size()); // one comes later
     split();
     IntStream.range(0, SimulatedCluster.MACHINES).forEach(cluster::start);
     cluster.hosts().stream().filter(host -> world.random.nextInt(4) == 0).forEach(SimulatedHost::kill);

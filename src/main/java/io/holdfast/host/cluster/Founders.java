@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 final class Founders {
   private final Map<String, Peer> hosts;
+  private final List<Seed> seeds;
   private final int expected;
   private final List<Seed> deciding;
   private final List<String> candidates; // those of the list first
@@ -21,6 +22,7 @@ final class Founders {
   /** @param hosts all that are there, this one too, by their nodes */
   Founders(String nodeId, Map<String, Peer> hosts, List<Seed> seeds, int expected) {
     this.hosts = hosts;
+    this.seeds = seeds;
     this.expected = expected;
     List<Seed> listed = new ArrayList<>();
     for (Seed seed : seeds) { // a host may stand there by its name and by its address
@@ -43,10 +45,25 @@ final class Founders {
     return candidates.size() >= expected && whoIsMissing().isEmpty();
   }
 
-  /** Says why the hosts that are there are not the right ones. A host that expects only itself waits for nobody. */
+  /** Says why the hosts that are there are enough, but not the right ones. */
   Optional<String> whoIsMissing() {
-    List<String> away = deciding.stream().filter(seed -> !hosts.containsKey(seed.node())).map(Seed::address).toList();
-    return expected == 1 || candidates.size() < expected || 2 * away.size() < deciding.size() ? Optional.empty()
+    return candidates.size() < expected ? Optional.empty() : missingAmong(candidates);
+  }
+
+  /**
+   * Why this host does not consent to those founders. A host with another list chooses others, so that must do if all
+   * of this list are there.
+   */
+  Optional<String> objection(List<String> founders, List<String> itsList) {
+    boolean seesAll = seeds.stream().allMatch(seed -> hosts.containsKey(seed.node()));
+    return seesAll && !itsList.equals(seeds.stream().map(Seed::address).toList()) ? Optional.empty()
+        : missingAmong(founders);
+  }
+
+  /** A host that expects only itself waits for nobody. */
+  private Optional<String> missingAmong(List<String> nodes) {
+    List<String> away = deciding.stream().filter(seed -> !nodes.contains(seed.node())).map(Seed::address).toList();
+    return expected == 1 || 2 * away.size() < deciding.size() ? Optional.empty()
         : Optional.of("It needs most of the hosts at " + String.join(", ", deciding.stream().map(Seed::address)
             .toList()) + ", so that no second cluster can begin elsewhere. Start those at " + String.join(", ", away)
             + ", or take them out of --join");

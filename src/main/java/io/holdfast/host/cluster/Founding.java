@@ -85,7 +85,7 @@ final class Founding {
     link = node.link();
     clock = node.clock();
     ids = node.local().ids();
-    link.answer(PREPARE, (from, said) -> prepare(said.text(0), (int) said.number(1)));
+    link.answer(PREPARE, (from, said) -> prepare(said.text(0), said.list(1).texts(), said.list(2).texts()));
     link.answer(ACCEPT, (from, said) -> accept(Consent.of(said.list(0).texts())));
   }
 
@@ -122,7 +122,7 @@ final class Founding {
     } else if (expected > 0 && peers.haveMet()) {
       Founders founders = new Founders(leadership.nodeId(), hosts(), members.seeds(), expected);
       founders.whoIsMissing().ifPresent(this::warn);
-      if (founders.areThere() && (members.hasSearchedAll() || peers.hasWaitedLongEnough())) {
+      if (founders.areThere() && members.hasSearchedAll()) {
         found(founders);
       }
     }
@@ -154,7 +154,8 @@ final class Founding {
   private Future<Consent> propose(List<String> quorum) {
     Consent wish = new Consent("", "", newCluster(), votersOf(quorum));
     String ballot = Consent.ballot(++round, ids.get());
-    return askAll(quorum, ballot, PREPARE, Value.of(ballot), Value.of(expected)).compose(promises -> {
+    Value list = Value.from(members.seeds().stream().map(Membership.Seed::address).toList());
+    return askAll(quorum, ballot, PREPARE, Value.of(ballot), Value.from(quorum), list).compose(promises -> {
       Consent value = promises.stream().filter(each -> !each.accepted.isEmpty())
           .max(Comparator.comparing(Consent::accepted)).orElse(wish);
       Consent proposal = new Consent(ballot, ballot, value.cluster, value.voters);
@@ -203,11 +204,11 @@ final class Founding {
 
   // ---------------------------------------------------------------- this host consents
 
-  /** It applies the rule to its own list, too: that of the proposer may be shorter. */
-  private Future<Value> prepare(String ballot, int count) {
+  /** @param list the proposer's {@code --join} */
+  private Future<Value> prepare(String ballot, List<String> quorum, List<String> list) {
     Optional<String> refusal = hasBegun() ? Optional.of("it knows of a log that has begun already; start a host that "
         + "has it, or restart this one if there is none any more")
-        : new Founders(leadership.nodeId(), hosts(), members.seeds(), count).whoIsMissing();
+        : new Founders(leadership.nodeId(), hosts(), members.seeds(), quorum.size()).objection(quorum, list);
     if (refusal.isPresent()) {
       return Future.failedFuture(new Unavailable("the host at " + peers.self().address() + " does not consent. "
           + refusal.get()));

@@ -37,7 +37,7 @@ public interface Membership {
   String ownAddress();
 
   /** A voter has said that it listens there. */
-  default void met(String host, int port) {
+  default void met(String voter, String host, int port) {
   }
 
   /** Whether the node was started as a host of a cluster without a log. */

@@ -12,6 +12,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ final class Peers {
   private final Map<String, Peer> nodes = new ConcurrentHashMap<>();
   private final Map<String, Peer> away = new ConcurrentHashMap<>(); // voters that have left, by their names
   private final Map<String, Integer> silentLooks = new ConcurrentHashMap<>();
+  private final Map<String, Integer> foundAt = new HashMap<>(); // in looks
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private Listener listener;
@@ -148,6 +150,8 @@ final class Peers {
   /** Greets the nodes that were found, and asks those that were lost whether they still live. */
   void greetFound() {
     List<String> found = members.nodes();
+    foundAt.keySet().retainAll(found);
+    found.forEach(node -> foundAt.putIfAbsent(node, looks));
     Stream.concat(found.stream(), others().stream())
         .filter(node -> !node.equals(nodeId) && found.contains(node) != nodes.containsKey(node)).forEach(this::greet);
   }
@@ -194,7 +198,7 @@ final class Peers {
       log.found(said.voter(), said.host(), said.port(), isNew);
     }
     if (said.consents()) { // earlier versions take no links
-      members.met(said.host(), said.port());
+      members.met(said.voter(), said.host(), said.port());
     }
     listener.met(node, said, isNew);
     return said;
@@ -243,9 +247,13 @@ final class Peers {
    * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
    */
   boolean haveMet() {
-    return hasWaitedLongEnough() || members.hasSearched() && (looks > LOOKS_FOR_STRANGERS
-        && nodes.keySet().containsAll(asked)
-        || members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node)));
+    return (members.hasSearched() || hasWaitedLongEnough())
+        && hasMetOrWaited(nodes.keySet().containsAll(asked) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS);
+  }
+
+  private boolean hasMetOrWaited(int mostLooks) {
+    return members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node)
+        || looks - foundAt.getOrDefault(node, looks) > mostLooks);
   }
 
   boolean hasWaitedLongEnough() {

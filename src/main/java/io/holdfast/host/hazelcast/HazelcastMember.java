@@ -36,8 +36,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The cluster manager of a node. It can let Vert.x start at once, join Hazelcast in the background, and then register
- * what has waited. Until then, messages reach the consumers of this node, and all else waits for a while. It passes
- * the work to a manager of vertx-hazelcast, and is one itself because Vert.x's health check casts it. Thread-safe.
+ * what has waited. Until then, Holdfast's addresses work on this node, and all else waits for a while. It passes the
+ * work to a manager of vertx-hazelcast, and is one itself because Vert.x's health check casts it. Thread-safe.
  */
 @ApiStatus.Internal
 public final class HazelcastMember extends HazelcastClusterManager {
@@ -150,6 +150,9 @@ public final class HazelcastMember extends HazelcastClusterManager {
   }
 
   private void attempt(int number) {
+    if (hasLeft) {
+      return;
+    }
     HazelcastInstance member = null;
     try {
       Config config = given == null ? ClusterConfig.of(options) : given;
@@ -176,7 +179,7 @@ public final class HazelcastMember extends HazelcastClusterManager {
   private void failed(int number, HazelcastInstance member, Throwable why, boolean mayPass) {
     failure = "it cannot join (" + why.getMessage() + ")";
     Optional.ofNullable(member).ifPresent(HazelcastInstance::shutdown);
-    if (hasLeft || !isLate && (!mayPass || number == MOST_ATTEMPTS)) {
+    if (hasLeft || (isLate ? !mayPass && given != null : !mayPass || number == MOST_ATTEMPTS)) {
       joined.tryFail(why);
     } else {
       CompletableFuture.delayedExecutor(RETRY_MS * (isLate ? Math.min(number, MOST_ATTEMPTS) : 1),
@@ -332,13 +335,13 @@ public final class HazelcastMember extends HazelcastClusterManager {
   @Override
   public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
     List<RegistrationInfo> here = earlyOnes(address);
-    if (manager == null && !here.isEmpty()) {
+    if (manager == null && !here.isEmpty() && address.startsWith(OWN_ADDRESSES)) {
       promise.succeed(here);
       return;
     }
     whenJoined().compose(own -> Future.<List<RegistrationInfo>>future(asked -> own.getRegistrations(address, asked)))
         .map(found -> Stream.concat(found.stream(), earlyOnes(address).stream()).distinct().toList())
-        .onComplete(promise);
+        .recover(e -> here.isEmpty() ? Future.failedFuture(e) : Future.succeededFuture(here)).onComplete(promise);
   }
 
   private synchronized List<RegistrationInfo> earlyOnes(String address) {

@@ -55,8 +55,8 @@ public final class BusTransport implements Transport {
   }
 
   /** Completes when the node has got all that was sent before. Hosts of versions 0.2 and 0.3 do not answer. */
-  public Future<?> flush(String node) {
-    return bus.request(ADDRESS_PREFIX + node, Buffer.buffer(), fromHere);
+  public Future<Void> flush(String node) {
+    return bus.request(ADDRESS_PREFIX + node, Buffer.buffer(), fromHere).mapEmpty();
   }
 
   @Override

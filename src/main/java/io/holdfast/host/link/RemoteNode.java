@@ -281,9 +281,7 @@ public final class RemoteNode {
   /** Answers must not fill the heap while the other node reads none. It repeats the call if that does no harm. */
   void answer(long id, Buffer frame) {
     incoming.remove(id);
-    boolean hasRoom = frame.length() <= SHORT_ANSWER_BYTES
-        || transport.backlog(node) < Transport.MOST_BACKLOG_BYTES / 2;
-    outbox.add(hasRoom ? frame : LinkMessage.moved(id, true));
+    outbox.add(frame.length() > SHORT_ANSWER_BYTES && transport.isFull(node) ? LinkMessage.moved(id, true) : frame);
   }
 
   // ---------------------------------------------------------------- lost messages

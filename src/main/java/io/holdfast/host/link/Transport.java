@@ -11,9 +11,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public interface Transport {
-  /** So many bytes may wait for one node. Then {@link #send} fails until it has taken half of them. */
-  long MOST_BACKLOG_BYTES = Math.max(4L * Outbox.LONGEST_FRAME, Runtime.getRuntime().maxMemory() / 8);
-
   /** Passes on each message with the id of its sender. Call it again if others may have lost the way to this node. */
   Future<Void> listen(BiConsumer<String, Buffer> receiver);
 
@@ -29,9 +26,9 @@ public interface Transport {
     return false;
   }
 
-  /** The bytes that wait for the node; 0 if this transport cannot tell. Callable from any thread. */
-  default long backlog(String node) {
-    return 0;
+  /** Whether so much waits for the node that {@link #send} fails. Callable from any thread. */
+  default boolean isFull(String node) {
+    return false;
   }
 
   /** Stops to listen. */

@@ -7,6 +7,7 @@ import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.host.hazelcast.HazelcastMember;
 import io.holdfast.host.link.BusTransport;
 import io.holdfast.host.link.ContextClock;
+import io.holdfast.host.link.Outbox;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.journal.ClusterJournal;
@@ -15,7 +16,7 @@ import io.holdfast.object.Clock;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collections;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -43,10 +45,12 @@ public final class ClusterNetwork implements Transport {
   private static final int TICKS_ALONE = 8;
   private static final int TICKS_TO_HAZELCAST = 40;
   private static final long LONGEST_SWITCH_MS = 2_000;
+  /** So many may wait for one node. */
+  private static final long MOST_BYTES = Math.max(4L * Outbox.LONGEST_FRAME, Runtime.getRuntime().maxMemory() / 8);
   private static final int MOST_GONE = 1_000;
 
-  private final ContextInternal context;
-  private final Scheduler clock;
+  private final CoreThread clock;
+  private final Scheduler busThread; // one of Vert.x, on which the event bus can open connections
   private final ClusterOptions options;
   private final HazelcastMember hazelcast;
   private final ClusterJournal journal; // null if this node has no log
@@ -67,17 +71,17 @@ public final class ClusterNetwork implements Transport {
   private int ticks;
   private boolean isClosed;
 
-  /** @param context on a {@link CoreThread} @param journal null if this node has no log */
-  public ClusterNetwork(ContextInternal context, HazelcastMember hazelcast, ClusterJournal journal) {
-    this.context = context;
+  /** @param journal null if this node has no log */
+  public ClusterNetwork(VertxInternal vertx, HazelcastMember hazelcast, ClusterJournal journal) {
     this.hazelcast = hazelcast;
     this.journal = journal;
-    clock = new ContextClock(context);
+    clock = CoreThread.of(vertx);
+    busThread = new ContextClock(vertx.createEventLoopContext());
     options = hazelcast.options();
     nodeId = hazelcast.getNodeId();
     address = hazelcast.address();
     places = new Places(options);
-    bus = new BusTransport(context.owner(), nodeId);
+    bus = new BusTransport(vertx, nodeId);
     watch = new BusWatch(clock::nowMs);
   }
 
@@ -89,20 +93,26 @@ public final class ClusterNetwork implements Transport {
   public Future<Void> listen(BiConsumer<String, Buffer> next) {
     boolean isFirst = receiver == null;
     receiver = next;
-    Future<Void> registered = bus.listen(this::receivedOnBus);
-    return !isFirst ? registered : context.executeBlocking(this::makeLinks, false).compose(made -> {
+    Future<Void> registered = onBusThread(() ->
+        bus.listen((node, message) -> clock.run(() -> receivedOnBus(node, message))));
+    return !isFirst ? registered : clock.blocking(this::makeLinks).compose(made -> {
       open(made);
       return registered;
     });
+  }
+
+  private <T> Future<T> onBusThread(Supplier<Future<T>> task) {
+    return clock.here(busThread.ask(task));
   }
 
   private Links makeLinks() throws IOException {
     String numeric = InetAddress.getByName(options.getHost()).getHostAddress()
         + address.substring(address.lastIndexOf(':'));
     Greeting own = new Greeting(nodeId, UUID.randomUUID().toString(), address, numeric,
-        journal == null ? "" : journal.host() + ":" + journal.port(), NodeTraits.of(options));
-    return new Links(context, clock::nowMs, own, new LinkSocket.Tls(options.getIdentity().sslContext(),
-        context.owner().internalWorkerPool().executor()), places, MOST_BACKLOG_BYTES, new Events());
+        journal == null ? "" : journal.host() + ":" + journal.port(), journal == null ? "" : journal.id(),
+        NodeTraits.of(options));
+    return new Links(clock, clock::nowMs, own, new LinkSocket.Tls(options.getIdentity().sslContext(),
+        clock.vertx.internalWorkerPool().executor()), places, MOST_BYTES, new Events());
   }
 
   private void open(Links made) {
@@ -114,12 +124,12 @@ public final class ClusterNetwork implements Transport {
       journal.passLinksTo(made::accept);
       stored = journal.note(Note.HOSTS);
       if (!stored.isEmpty() && stored.get(0).equals(whoStores())) {
-        stored.stream().skip(1).forEach(made::hear);
+        stored.stream().skip(1).forEach(line -> places.hear(line, clock.nowMs()));
       }
     }
     hazelcast.joined().onSuccess(member -> clock.run(() -> {
       if (!isClosed) {
-        members = new ClusterMembers(context.owner(), member);
+        members = new ClusterMembers(clock.vertx, member);
         members.listen(() -> changed.run()).onComplete(listening -> changed.run());
       }
     }));
@@ -160,7 +170,7 @@ public final class ClusterNetwork implements Transport {
       return Future.failedFuture(why != null ? why : new IOException("there is no link to it"));
     }
     onBus.add(node);
-    return bus.send(node, message);
+    return onBusThread(() -> bus.send(node, message));
   }
 
   private Link linkTo(String node) {
@@ -170,7 +180,7 @@ public final class ClusterNetwork implements Transport {
   /** What comes on the bus after the link has brought something is late, and would break the order. */
   private void receivedOnBus(String node, Buffer message) {
     Link link = linkTo(node);
-    if (link == null || link.received == 0 || link.needsConnection()) {
+    if (link == null || !link.hasDelivered()) {
       gone.remove(node);
       receiver.accept(node, message);
     }
@@ -183,9 +193,9 @@ public final class ClusterNetwork implements Transport {
   }
 
   @Override
-  public long backlog(String node) {
+  public boolean isFull(String node) {
     Link link = linkTo(node);
-    return link == null ? 0 : link.bytes();
+    return link != null && link.isFull();
   }
 
   @Override
@@ -193,7 +203,7 @@ public final class ClusterNetwork implements Transport {
     isClosed = true;
     ticker.stop();
     Optional.ofNullable(links).ifPresent(Links::close);
-    return bus.close().eventually(() -> members == null ? Future.succeededFuture() : members.close());
+    return onBusThread(bus::close).eventually(() -> members == null ? Future.succeededFuture() : members.close());
   }
 
   private final class Events implements Links.LinkEvents {
@@ -202,7 +212,7 @@ public final class ClusterNetwork implements Transport {
       gone.remove(link.other.node());
       if (onBus.remove(link.other.node())) {
         link.hold(true);
-        clock.atMost(LONGEST_SWITCH_MS, bus.flush(link.other.node()))
+        clock.atMost(LONGEST_SWITCH_MS, onBusThread(() -> bus.flush(link.other.node())))
             .onComplete(arrived -> clock.run(() -> link.hold(false)));
       }
       changed.run();
@@ -245,7 +255,7 @@ public final class ClusterNetwork implements Transport {
     @Override
     public boolean hasSearchedAll() {
       List<Seed> seeds = seeds();
-      if (options.getFile() == null && seeds.size() == options.getSeeds().size()
+      if (options.getFile() == null && places.listed.size() == options.getSeeds().size()
           && seeds.stream().noneMatch(seed -> seed.node().isEmpty())) {
         return true;
       }
@@ -254,8 +264,8 @@ public final class ClusterNetwork implements Transport {
     }
 
     @Override
-    public void met(String host, int port) {
-      links.hear(host + ":" + port);
+    public void met(String voter, String host, int port) {
+      places.hear(host + ":" + port + " " + voter, clock.nowMs());
     }
 
     @Override
@@ -265,7 +275,9 @@ public final class ClusterNetwork implements Transport {
 
     @Override
     public Optional<String> refusal() {
-      return links.refusal().or(() -> members == null ? Optional.empty() : members.refusal());
+      return links.refusal().or(() -> members != null ? members.refusal()
+          : Optional.ofNullable(hazelcast.joined().cause()).map(why -> "Hazelcast cannot start with "
+              + options.getFile() + " (" + why.getMessage() + "); mend that file"));
     }
 
     @Override

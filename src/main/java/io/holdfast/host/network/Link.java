@@ -36,11 +36,13 @@ final class Link {
   private final List<LinkSocket> sockets = new ArrayList<>(); // one of each dialer at most; the last is in use
   private final Deque<Numbered> unconfirmed = new ArrayDeque<>();
   private final Deque<Numbered> unwritten = new ArrayDeque<>();
-  private volatile long bytes; // of both
+  private long bytes; // of both
   private volatile int silentTicks;
   private int ticksWithoutSocket;
   private long receivedBytes; // since the last heartbeat
-  private boolean isFull;
+  private volatile boolean isFull;
+  private boolean hasDelivered; // since its latest connection began
+  private boolean owesHeartbeat;
   private boolean isHeld;
 
   Link(Greeting other, long received, long mostBytes) {
@@ -59,6 +61,7 @@ final class Link {
     replaced.forEach(LinkSocket::close);
     silentTicks = 0;
     ticksWithoutSocket = 0;
+    hasDelivered = false;
     writeAgain();
   }
 
@@ -90,7 +93,7 @@ final class Link {
     if (!isSilent()) {
       sockets.stream().filter(each -> each.silentTicks > TICKS_TO_DOUBT).toList().forEach(LinkSocket::close);
     }
-    tell(Kind.HEARTBEAT, EMPTY);
+    beat();
   }
 
   boolean hasTimedOut() {
@@ -99,6 +102,12 @@ final class Link {
 
   boolean hasHungUp() {
     return other.listens().isEmpty() && ticksWithoutSocket > TICKS_TO_RETURN;
+  }
+
+  /** Messages may keep the connection full for long. Then the heartbeat goes before the next. */
+  private void beat() {
+    owesHeartbeat = inUse() != null && !inUse().channel.isWritable();
+    tell(Kind.HEARTBEAT, EMPTY);
   }
 
   /** Sends a frame that need not arrive, because another one will follow. */
@@ -121,7 +130,6 @@ final class Link {
 
   /** Once it is full it takes nothing until it is half empty, so that no short message overtakes a refused one. */
   Future<Void> send(long number, Buffer body) {
-    isFull = bytes > (isFull ? mostBytes / 2 : mostBytes);
     if (isFull) {
       return Future.failedFuture(new IOException("the host at " + other.address() + " has not taken " + bytes
           + " bytes yet"));
@@ -129,11 +137,17 @@ final class Link {
     Numbered message = new Numbered(number, body, Promise.promise());
     unwritten.add(message);
     bytes += body.length();
+    isFull = bytes > mostBytes;
     write();
     return message.written.future();
   }
 
-  /** The messages that the other node has not confirmed. Callable from any thread. */
+  /** Callable from any thread. */
+  boolean isFull() {
+    return isFull;
+  }
+
+  /** Of the messages that the other node has not confirmed. */
   long bytes() {
     return bytes;
   }
@@ -145,6 +159,9 @@ final class Link {
   }
 
   void write() {
+    if (owesHeartbeat && inUse() != null && inUse().channel.isWritable()) {
+      beat();
+    }
     while (!isHeld && !unwritten.isEmpty() && inUse() != null && inUse().channel.isWritable()) {
       Numbered next = unwritten.poll();
       unconfirmed.add(next);
@@ -166,6 +183,12 @@ final class Link {
         bytes -= messages.poll().body.length();
       }
     }
+    isFull &= bytes > mostBytes / 2;
+  }
+
+  /** Whether the other node is known to send its messages this way now. */
+  boolean hasDelivered() {
+    return hasDelivered && !needsConnection();
   }
 
   /** Returns false if the message has arrived before. */
@@ -174,10 +197,11 @@ final class Link {
       return false;
     }
     received = number;
+    hasDelivered = true;
     receivedBytes += length;
     if (receivedBytes >= CONFIRM_EVERY_BYTES) {
       receivedBytes = 0;
-      tell(Kind.HEARTBEAT, EMPTY);
+      beat();
     }
     return true;
   }

@@ -4,6 +4,7 @@ import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.cluster.NodeTraits;
 import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.host.network.LinkSocket.Kind;
+import io.holdfast.host.network.Places.Listed;
 import io.holdfast.host.network.Places.Place;
 import io.holdfast.wire.LruMap;
 import io.netty.channel.Channel;
@@ -11,10 +12,10 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class Links implements LinkSocket.SocketEvents {
     }
   }
 
-  private final ContextInternal context;
+  private final CoreThread core;
   private final LongSupplier nowMs;
   private final long startedMs;
   private final Greeting own;
@@ -88,9 +89,9 @@ final class Links implements LinkSocket.SocketEvents {
   private boolean isClosed;
 
   /** @param mostBytes that may wait for one node */
-  Links(ContextInternal context, LongSupplier nowMs, Greeting own, LinkSocket.Tls tls, Places places, long mostBytes,
+  Links(CoreThread core, LongSupplier nowMs, Greeting own, LinkSocket.Tls tls, Places places, long mostBytes,
       LinkEvents events) {
-    this.context = context;
+    this.core = core;
     this.nowMs = nowMs;
     this.own = own;
     this.tls = tls;
@@ -98,7 +99,7 @@ final class Links implements LinkSocket.SocketEvents {
     this.mostBytes = mostBytes;
     this.events = events;
     startedMs = nowMs.getAsLong();
-    dialer = new Dialer(context, places);
+    dialer = new Dialer(core);
   }
 
   /** Null if there is none. Callable from any thread. */
@@ -120,7 +121,7 @@ final class Links implements LinkSocket.SocketEvents {
     List.copyOf(sockets).forEach(LinkSocket::tick);
     for (Link link : List.copyOf(links.values())) {
       link.tick();
-      places.hear(link.other.listens(), nowMs.getAsLong());
+      hear(link.other.place());
       if (link.hasHungUp()) {
         end(link, new Refused("it has closed its connection"));
       } else if (link.hasTimedOut()) {
@@ -137,8 +138,8 @@ final class Links implements LinkSocket.SocketEvents {
   }
 
   private Known known(boolean hasFormer) {
-    return new Known(links.values().stream().filter(link -> !link.needsConnection()).map(link -> link.other.listens())
-        .filter(address -> !address.isEmpty()).sorted().toList(), hasFormer);
+    return new Known(links.values().stream().filter(link -> !link.needsConnection()).map(link -> link.other)
+        .filter(other -> !other.listens().isEmpty()).map(Greeting::place).sorted().toList(), hasFormer);
   }
 
   private void end(Link link, Throwable why) {
@@ -157,13 +158,15 @@ final class Links implements LinkSocket.SocketEvents {
 
   // ---------------------------------------------------------------- what it has found
 
+  /** In a list of hosts, a name with several addresses is one host with several networks. */
   List<Seed> seeds() {
-    return places.listed.stream().map(listed -> new Seed(listed.address, greetings().filter(listed::is)
-        .map(Greeting::node).findFirst().orElse(""))).toList();
+    return places.listed.stream().flatMap(listed -> places.listed.size() == 1 ? seedsOf(listed).stream()
+        : Stream.of(new Seed(listed.address, seedsOf(listed).stream().map(Seed::node).max(String::compareTo)
+            .orElseThrow()))).toList();
   }
 
-  private Stream<Greeting> greetings() {
-    return Stream.concat(Stream.of(own), links.values().stream().map(link -> link.other));
+  private List<Seed> seedsOf(Listed listed) {
+    return listed.among(Stream.concat(Stream.of(own), links.values().stream().map(link -> link.other)).toList());
   }
 
   boolean hasTriedAll() {
@@ -183,16 +186,16 @@ final class Links implements LinkSocket.SocketEvents {
     long oldestMs = links.values().stream().mapToLong(link -> link.startedMs).reduce(startedMs, Math::min);
     return places.all().stream().filter(place -> place.difference != null && place.startedMs < startedMs
             && (place.isListed() && place.startedMs < oldestMs && hasTriedAll()
-                || heard.values().stream().anyMatch(known -> known.voters.contains(place.address()))))
+                || heard.values().stream().anyMatch(known -> known.voters.contains(place.line()))))
         .findFirst().map(place -> NodeTraits.refusal(place.isListed() ? place.listed.address : place.address(),
             place.difference));
   }
 
   // ---------------------------------------------------------------- connections
 
-  /** A voter takes links there. */
-  void hear(String address) {
-    places.hear(address, nowMs.getAsLong());
+  /** See {@link Places#hear}. */
+  void hear(String line) {
+    places.hear(line, nowMs.getAsLong());
   }
 
   void dial() {
@@ -203,11 +206,9 @@ final class Links implements LinkSocket.SocketEvents {
 
   private boolean isWanted(Place place) {
     if (place.isGuess) { // once its host is found, that says where it listens
-      return greetings().noneMatch(place.listed::is) && !place.node.equals(own.node())
-          && !links.containsKey(place.node);
+      return seedsOf(place.listed).stream().anyMatch(seed -> seed.node().isEmpty());
     }
-    return !place.address().equals(own.listens()) && !place.node.equals(own.node())
-        && linksAt(place).allMatch(Link::needsConnection);
+    return !place.address().equals(own.listens()) && linksAt(place).allMatch(Link::needsConnection);
   }
 
   private Stream<Link> linksAt(Place place) {
@@ -216,11 +217,11 @@ final class Links implements LinkSocket.SocketEvents {
 
   private void dial(Place place) {
     place.isDialed = true;
-    dialer.connect(place).onSuccess(channel -> {
+    dialer.resolve(place.host).compose(addresses -> connect(place, addresses)).onSuccess(channel -> {
       LinkSocket socket = LinkSocket.dialed(channel, place.isGuess ? place.listed.port : 0, tls, this);
       sockets.add(socket);
       dialed.put(socket, place);
-      if (isClosed || !isWanted(place)) { // its name may have turned out to be that of this host
+      if (isClosed) {
         socket.close();
       }
     }).onFailure(why -> {
@@ -229,6 +230,16 @@ final class Links implements LinkSocket.SocketEvents {
         linksAt(place).filter(Link::needsConnection).toList().forEach(link -> end(link, new Refused(why.getMessage())));
       }
     });
+  }
+
+  /** Of several addresses, each attempt takes the next at which no host is known. */
+  private Future<Channel> connect(Place place, List<InetAddress> addresses) {
+    places.resolved(place.host, addresses);
+    List<InetAddress> open = addresses.stream().filter(address -> !place.isGuess || isWanted(place)
+        && seedsOf(place.listed).stream().noneMatch(seed -> !seed.node().isEmpty()
+            && seed.address().equals(address.getHostAddress() + ":" + place.listed.port))).toList();
+    return open.isEmpty() ? Future.failedFuture("its hosts are found")
+        : dialer.connect(open.get(Math.floorMod(place.attempts++, open.size())), place.port);
   }
 
   private void tried(Place place, String difference, long pauseMs) {
@@ -246,8 +257,8 @@ final class Links implements LinkSocket.SocketEvents {
     } catch (ChannelException closed) {
       throw new IOException(closed);
     }
-    context.nettyEventLoop().execute(() -> { // in one task, or the first bytes could arrive before their reader
-      context.nettyEventLoop().register(channel);
+    core.loop.execute(() -> { // in one task, or the first bytes could arrive before their reader
+      core.loop.register(channel);
       accepted(channel);
     });
   }
@@ -270,11 +281,14 @@ final class Links implements LinkSocket.SocketEvents {
   private void greeted(LinkSocket socket, Greeting other) {
     Optional<String> difference = own.traits().difference(other.traits());
     Place place = dialed.remove(socket);
-    if (place != null) {
+    if (place != null && !place.isListed() && !place.voter.equals(other.voter())) {
+      places.forget(place); // it may belong to another cluster. If not, its own --join leads it here
+      socket.close();
+      return;
+    } else if (place != null) {
       socket.write(Kind.GREETING, 0, own.write());
-      tried(place, difference.orElse(null), difference.isPresent() ? PAUSE_MS : 0);
+      tried(place, difference.orElse(null), difference.isPresent() || other.node().equals(own.node()) ? PAUSE_MS : 0);
       place.startedMs = nowMs.getAsLong() - socket.otherAgeMs;
-      place.node = difference.isPresent() ? "" : other.node();
     }
     difference.ifPresent(what -> warn(other.address(), what));
     if (difference.isPresent() || other.node().equals(own.node())) {
@@ -290,7 +304,7 @@ final class Links implements LinkSocket.SocketEvents {
     if (link == null) {
       link = new Link(other, receivedBefore.getOrDefault(other.run(), 0L), mostBytes);
       links.put(other.node(), link);
-      hear(other.listens());
+      hear(other.place());
       events.begun(link);
     }
     link.startedMs = place == null ? link.startedMs : place.startedMs;
@@ -317,7 +331,7 @@ final class Links implements LinkSocket.SocketEvents {
     } else if (link == null) {
       socket.close();
     } else if (kind == Kind.MESSAGE && link.arrives(number, body.length())) {
-      context.dispatch(body, message -> events.received(link.other.node(), message));
+      core.dispatch(() -> events.received(link.other.node(), body));
     } else if (kind == Kind.HEARTBEAT) {
       link.confirmed(number);
     } else if (kind == Kind.HOSTS) {

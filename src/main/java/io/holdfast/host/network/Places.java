@@ -1,7 +1,9 @@
 package io.holdfast.host.network;
 
 import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.hazelcast.ClusterPorts;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,8 +32,9 @@ final class Places {
     Listed listed;
     /** False once a voter is known to have listened here. */
     boolean isGuess;
-    /** The node that has answered here last. */
-    String node = "";
+    /** The voter that is known to have listened here. */
+    String voter = "";
+    int attempts;
     boolean isDialed;
     boolean wasTried;
     long nextMs = Long.MIN_VALUE;
@@ -49,6 +52,11 @@ final class Places {
       return host + ":" + port;
     }
 
+    /** As {@link Places#hear} takes it. */
+    String line() {
+      return address() + " " + voter;
+    }
+
     boolean isListed() {
       return listed != null;
     }
@@ -59,7 +67,7 @@ final class Places {
     final String address;
     final int port;
     /** The same with each IP address of its name. */
-    Set<String> numeric = Set.of();
+    List<String> numeric = List.of();
     private final String host;
 
     private Listed(String address, String host, int port) {
@@ -68,8 +76,16 @@ final class Places {
       this.port = port;
     }
 
-    boolean is(Greeting node) {
-      return node.address().equals(address) || numeric.contains(node.numeric());
+    /** Its host, or all of them if its name stands for several, as that of a headless service does. */
+    List<Seed> among(List<Greeting> nodes) {
+      String named = find(nodes, node -> node.address().equals(address));
+      return !named.isEmpty() || numeric.size() < 2
+          ? List.of(new Seed(address, named.isEmpty() ? find(nodes, node -> numeric.contains(node.numeric())) : named))
+          : numeric.stream().map(one -> new Seed(one, find(nodes, node -> node.numeric().equals(one)))).toList();
+    }
+
+    private static String find(List<Greeting> nodes, Predicate<Greeting> which) {
+      return nodes.stream().filter(which).map(Greeting::node).findFirst().orElse("");
     }
   }
 
@@ -103,17 +119,23 @@ final class Places {
     return places.values();
   }
 
-  /** A voter listens there, or did so. */
-  void hear(String address, long nowMs) {
-    parse(address).ifPresent(heard -> {
+  /** A voter listens there, or did so. @param line host:port, a space, and the name of the voter */
+  void hear(String line, long nowMs) {
+    int space = line.indexOf(' ');
+    parse(line.substring(0, Math.max(0, space))).ifPresent(heard -> {
       Place place = places.computeIfAbsent(heard.address(), first -> heard);
       place.isGuess = false;
+      place.voter = line.substring(space + 1);
       place.heardMs = nowMs;
     });
     if (places.size() > MOST_HEARD) {
       places.values().stream().filter(place -> !place.isListed()).min(Comparator.comparingLong(place -> place.heardMs))
-          .ifPresent(oldest -> places.remove(oldest.address()));
+          .ifPresent(this::forget);
     }
+  }
+
+  void forget(Place place) {
+    places.remove(place.address());
   }
 
   void forgetOld(long nowMs) {
@@ -121,12 +143,12 @@ final class Places {
   }
 
   List<String> heard() {
-    return places.values().stream().filter(place -> !place.isGuess).map(Place::address).sorted().toList();
+    return places.values().stream().filter(place -> !place.isGuess).map(Place::line).sorted().toList();
   }
 
   /** The name has these IP addresses now. */
-  void resolved(String host, List<String> addresses) {
+  void resolved(String host, List<InetAddress> addresses) {
     listed.stream().filter(one -> one.host.equals(host)).forEach(one ->
-        one.numeric = Set.copyOf(addresses.stream().map(address -> address + ":" + one.port).toList()));
+        one.numeric = addresses.stream().map(address -> address.getHostAddress() + ":" + one.port).sorted().toList());
   }
 }

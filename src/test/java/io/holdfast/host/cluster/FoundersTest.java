@@ -32,6 +32,15 @@ class FoundersTest {
   }
 
   @Test
+  void aHostConsentsOnlyToFoundersThatMeetItsOwnList() {
+    List<String> same = List.of("a:1", "b:1", "c:1", "d:1", "e:1");
+    assertThat(founders("abcde", "abcdef", 3).objection(List.of("a", "b", "f"), same)).isPresent();
+    assertThat(founders("abcde", "abcdef", 3).objection(List.of("a", "b", "e"), same)).isEmpty();
+    assertThat(founders("cdefab", "cabdef", 3).objection(List.of("a", "b", "c"), same)).as("all are there").isEmpty();
+    assertThat(founders("cdefab", "cab", 3).objection(List.of("a", "b", "c"), same)).isPresent();
+  }
+
+  @Test
   void hostsThatAreEnoughButNotTheRightOnesSayWhomToStart() {
     assertThat(founders("abcdef", "cde", 3).whoIsMissing().orElseThrow())
         .contains("most of the hosts at a:1, b:1, c:1", "Start those at a:1, b:1, or take them out of --join");

@@ -164,15 +164,15 @@ class HazelcastMemberTest {
     await(late.eventBus().consumer("near", message -> message.reply("from near")).completion(), "a consumer");
     await(late.eventBus().consumer("both", message -> { }).completion(), "a consumer");
     await(late.eventBus().consumer("gone", message -> { }).unregister(), "the end of a consumer");
-    late.eventBus().publish("both", "");
-    assertThat(request(late, "near")).isEqualTo("from near");
+    await(late.eventBus().consumer("holdfast.own", message -> message.reply("at once")).completion(), "a consumer");
+    assertThat(request(late, "holdfast.own")).isEqualTo("at once");
     assertThat(discovery(late).getHazelcastInstance()).as("its member").isNull();
 
+    late.eventBus().publish("both", "");
     assertThat(request(late, "far")).isEqualTo("from afar");
     until("all is stored", () -> ((HazelcastMember) discovery(late)).trouble().isEmpty());
     assertThat(request(first, "near")).isEqualTo("from near");
     assertThatThrownBy(() -> request(first, "gone")).hasMessageContaining("No handlers");
-    late.eventBus().publish("both", "");
     until("a message for all", () -> received.contains("at the first"));
     assertThat(await(late.sharedData().getCounter("hits").compose(Counter::incrementAndGet), "a counter")).isOne();
   }

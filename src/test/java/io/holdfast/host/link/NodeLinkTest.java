@@ -37,7 +37,7 @@ class NodeLinkTest {
   private final Vertx vertx = Vertx.vertx();
   private final AtomicBoolean losing = new AtomicBoolean();
   private final List<Call> received = new CopyOnWriteArrayList<>();
-  private volatile long backlog;
+  private volatile boolean isFull;
   private NodeLink asking;
   private NodeLink answering;
 
@@ -55,7 +55,7 @@ class NodeLinkTest {
   private Transport transport(String node) {
     Transport bus = new BusTransport(vertx, node);
     return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Transport.class},
-        (proxy, method, arguments) -> method.getName().equals("backlog") ? backlog : method.invoke(bus, arguments));
+        (proxy, method, arguments) -> method.getName().equals("isFull") ? isFull : method.invoke(bus, arguments));
   }
 
   private NodeLink link(String node) {
@@ -104,7 +104,7 @@ class NodeLinkTest {
 
   @Test
   void longAnswersAreNotKeptForANodeThatReadsNone() {
-    backlog = Transport.MOST_BACKLOG_BYTES / 2;
+    isFull = true;
     TestCall large = forward("dict", "get");
     TestCall small = forward("dict", "get");
     arrived(1).succeed(Value.of("x".repeat(2_000)));

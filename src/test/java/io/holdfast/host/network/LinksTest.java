@@ -7,15 +7,12 @@ import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.cluster.NodeTraits;
-import io.holdfast.host.link.ContextClock;
 import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.Seeds;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
@@ -49,7 +46,7 @@ class LinksTest {
   private static final ClusterOptions OURS = options("the secret of them all");
 
   private final Vertx vertx = Vertx.vertx();
-  private final ContextInternal context = CoreThread.context((VertxInternal) vertx);
+  private final CoreThread core = CoreThread.of(vertx);
   private final AtomicLong nowMs = new AtomicLong();
   private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -75,7 +72,7 @@ class LinksTest {
     LinkedNode(String id, ClusterOptions options, boolean listens) throws IOException {
       this.id = id;
       nowMs.addAndGet(1_000);
-      links = new Links(context, nowMs::get, new Greeting(id, id, seed(), seed(), listens ? address() : "",
+      links = new Links(core, nowMs::get, new Greeting(id, id, seed(), seed(), listens ? address() : "", id,
           NodeTraits.of(options)), new LinkSocket.Tls(options.getIdentity().sslContext(), Runnable::run),
           new Places(options), MOST_BYTES, this);
       Thread listener = new Thread(this::accept, "listener of " + id);
@@ -109,9 +106,13 @@ class LinksTest {
       return LOOPBACK + ":" + (port() - 660);
     }
 
-    void dial(String address) {
+    void dial(LinkedNode other) {
+      dial(other.address() + " " + other.id);
+    }
+
+    void dial(String place) {
       run(() -> {
-        links.hear(address);
+        links.hear(place);
         links.dial();
       });
     }
@@ -150,6 +151,7 @@ class LinksTest {
     private final List<NetSocket> sockets = new CopyOnWriteArrayList<>();
     private final NetClient client = vertx.createNetClient();
     private final NetServer server;
+    private final String place;
 
     Relay(LinkedNode to) {
       server = await(vertx.createNetServer().connectHandler(in -> {
@@ -159,10 +161,7 @@ class LinksTest {
           in.resume();
         });
       }).listen(0, LOOPBACK), "a relay");
-    }
-
-    String address() {
-      return LOOPBACK + ":" + server.actualPort();
+      place = LOOPBACK + ":" + server.actualPort() + " " + to.id;
     }
   }
 
@@ -171,7 +170,7 @@ class LinksTest {
   }
 
   private <T> T ask(Supplier<T> question) {
-    return await(new ContextClock(context).ask(() -> Future.succeededFuture(question.get())), "the core's thread");
+    return await(core.ask(() -> Future.succeededFuture(question.get())), "the core's thread");
   }
 
   private void run(Runnable task) {
@@ -197,7 +196,7 @@ class LinksTest {
   void oneAddressIsEnoughToFindAllVoters() throws IOException {
     LinkedNode first = voter("first");
     LinkedNode second = voter("second");
-    second.dial(first.address());
+    second.dial(first);
     untilLinked(first, second);
     LinkedNode program = new LinkedNode("program", new ClusterOptions(OURS).addSeed("localhost:"
         + (first.port() - 660)).addSeed("10.0.0.1-9"), false);
@@ -216,7 +215,7 @@ class LinksTest {
     LinkedNode sender = voter("sender");
     LinkedNode receiver = voter("receiver");
     Relay relay = new Relay(receiver);
-    sender.dial(relay.address());
+    sender.dial(relay.place);
     untilLinked(sender, receiver);
     sender.send(receiver, text(0));
     until("the first message, which is not confirmed", () -> receiver.received.size() == 1);
@@ -233,7 +232,7 @@ class LinksTest {
     until("the last message", () -> receiver.received.contains("50"));
     assertThat(receiver.received).isEqualTo(IntStream.rangeClosed(0, 50).mapToObj(String::valueOf).toList());
     receiver.tick(1);
-    until("the confirmation", () -> sender.links.to("receiver").bytes() == 0);
+    Events.until(() -> ask(sender.links.to("receiver")::bytes) == 0, "the confirmation");
   }
 
   @Test
@@ -241,7 +240,7 @@ class LinksTest {
     LinkedNode paused = new LinkedNode("paused", OURS, false);
     LinkedNode other = voter("other");
     Relay relay = new Relay(other);
-    paused.dial(relay.address());
+    paused.dial(relay.place);
     untilLinked(paused, other);
     paused.send(other, text("once"));
     until("the message", () -> other.received.size() == 1);
@@ -261,9 +260,9 @@ class LinksTest {
     LinkedNode slow = new LinkedNode("slow", OURS, false);
     LinkedNode quick = new LinkedNode("quick", OURS, false);
     Relay relay = new Relay(sender);
-    slow.dial(relay.address());
+    slow.dial(relay.place);
     untilLinked(sender, slow);
-    quick.dial(sender.address());
+    quick.dial(sender);
     untilLinked(sender, quick);
     relay.sockets.forEach(NetSocket::pause);
 
@@ -271,12 +270,12 @@ class LinksTest {
     List<Future<Void>> sent = IntStream.range(0, 20).mapToObj(each -> sender.send(slow, large)).toList();
     assertThat(sent.stream().filter(Future::failed)).hasSize(15);
     assertThat(sender.send(slow, text("it must not overtake")).cause()).hasMessageContaining("has not taken");
-    assertThat(sender.links.to("slow").bytes()).isEqualTo(MOST_BYTES + large.length());
+    assertThat(ask(sender.links.to("slow")::bytes)).isEqualTo(MOST_BYTES + large.length());
     sender.send(quick, text("meanwhile"));
     until("the message for the other", () -> quick.received.contains("meanwhile"));
 
     relay.sockets.forEach(NetSocket::resume);
-    until("what has waited is confirmed", () -> sender.links.to("slow").bytes() == 0);
+    until("what has waited is confirmed", () -> !sender.links.to("slow").isFull());
     sender.send(slow, text("again"));
     until("the last message", () -> slow.received.contains("again"));
     assertThat(slow.received).hasSize(6);
@@ -287,12 +286,12 @@ class LinksTest {
     LinkedNode staying = voter("staying");
     LinkedNode voter = voter("voter");
     LinkedNode program = new LinkedNode("program", OURS, false);
-    voter.dial(staying.address());
+    voter.dial(staying);
     untilLinked(staying, voter);
     voter.kill();
     until("the refusal", () -> staying.ended.get("voter") instanceof Refused);
 
-    program.dial(staying.address());
+    program.dial(staying);
     untilLinked(staying, program);
     program.kill();
     until("its connection has closed", () -> staying.links.to("program").needsConnection());
@@ -308,13 +307,31 @@ class LinksTest {
     for (Map.Entry<String, ClusterOptions> each : others.entrySet()) {
       LinkedNode other = new LinkedNode(each.getKey(), each.getValue().addSeed(oldest.seed()), true);
       other.tick(1);
-      oldest.dial(other.address());
+      oldest.dial(other);
       Events.until(() -> ask(other.links::hasTriedAll) && ask(oldest.links::hasTriedAll), "both have dialed");
       assertThat(ask(other.links::refusal).orElseThrow())
           .startsWith("the host at " + oldest.seed() + " has another " + each.getKey() + "; start this one");
       assertThat(ask(oldest.links::refusal)).isEqualTo(Optional.empty());
       assertThat(oldest.links.nodes()).isEmpty();
     }
+  }
+
+  @Test
+  void aRememberedAddressAtWhichAnotherVoterAnswersIsForgotten() throws IOException {
+    LinkedNode reused = voter("of another cluster");
+    LinkedNode host = voter("host");
+    host.dial(reused.address() + " removed");
+    Events.until(() -> ask(host.links::hasTriedAll), "it has dialed");
+    assertThat(host.links.nodes()).isEmpty();
+    assertThat(reused.links.nodes()).isEmpty();
+  }
+
+  @Test
+  void aNameMayStandForSeveralHosts() throws IOException {
+    Places places = new Places(new ClusterOptions(OURS).addSeed("hosts:7880"));
+    places.resolved("hosts", List.of(InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1")));
+    assertThat(places.listed.get(0).among(List.of(new Greeting("a", "", "a:7880", "127.0.0.1:7880", "", "", null))))
+        .containsExactly(new Seed("127.0.0.1:7880", "a"), new Seed("127.0.0.2:7880", ""));
   }
 
   private Socket stranger(LinkedNode at, byte[] first) throws IOException {
@@ -354,7 +371,7 @@ class LinksTest {
     }
     bytesUntilClosed(silent.get(0));
     LinkedNode other = voter("other");
-    other.dial(host.address());
+    other.dial(host);
     untilLinked(host, other);
     host.tick(Link.TICKS_TO_END);
     bytesUntilClosed(silent.get(Links.MOST_STRANGERS));
