@@ -12,6 +12,7 @@ const HANDSHAKE_MS = 5_000;
 const SILENCE_MS = 15_000;
 const MOST_UNSENT_BYTES = 16 << 20;
 const SILENT_HOST = ' before the host said anything; it may require TLS, or a client certificate: see the option tls';
+const NOBODY = { pong() {}, answered() {}, drained() {}, broken() {} };
 
 /**
  * One connection to a host: the handshake, then frames both ways. It is never used again once it is broken; a Session
@@ -62,24 +63,52 @@ class Link {
    * @param {{host: string, port: number}} place
    * @param {object} options those of connect()
    * @param {object | undefined} before the welcome of the session to resume
-   * @param {object} owner is told of what happens: pong(), answered(replyAddress, frame), drained(), broken(link, why)
+   * @param {object} owner is told of what happens: pong(frame), answered(replyAddress, frame), drained(),
+   *     broken(link, why)
    */
-  static async open(place, options, before, owner) {
-    const { host, port } = place;
+  static open(place, options, before, owner) {
+    const link = Link.#connect(place, options, owner);
+    return link.#begin(() => link.#authenticate(options, before));
+  }
+
+  /**
+   * Asks a host whether this client should move there. That has no effect at the host.
+   *
+   * @param {{node: string, leader?: false}} own the client's host, and what that says; nothing if it is silent
+   * @returns {{advice: Promise<boolean>, cancel: () => void}} the advice is false if there is no answer
+   */
+  static advise(place, options, own) {
+    const link = Link.#connect(place, options, NOBODY);
+    let move = false;
+    const asked = link.#begin(async () => {
+      move = (await link.#prove(options, () => ({ op: 'advise', ...own }))).move === true;
+    });
+    const end = () => {
+      link.close();
+      return move;
+    };
+    return { advice: asked.then(end, end), cancel: end };
+  }
+
+  static #connect({ host, port }, options, owner) {
     const at = `${host.includes(':') ? `[${host}]` : host}:${port}`;
     const to = {
       host, port, autoSelectFamily: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: SILENCE_MS,
     };
     const servername = net.isIP(host) ? undefined : host;
     const socket = options.tls ? tls.connect({ servername, ...options.tls, ...to }) : net.connect(to);
-    const link = new Link(socket, at, owner);
-    const late = setTimeout(() => link.close(`${at} did not answer within ${HANDSHAKE_MS} ms`), HANDSHAKE_MS);
+    return new Link(socket, at, owner);
+  }
+
+  async #begin(handshake) {
+    const at = this.#at;
+    const late = setTimeout(() => this.close(`${at} did not answer within ${HANDSHAKE_MS} ms`), HANDSHAKE_MS);
     try {
-      await link.#authenticate(options, before);
-      if (link.#reason) throw new errors.Unavailable(link.#reason.message); // after the welcome, so no wrong key
-      return link;
+      await handshake();
+      if (this.#reason) throw new errors.Unavailable(this.#reason.message); // after the welcome, so no wrong key
+      return this;
     } catch (refused) {
-      link.close();
+      this.close();
       throw refused instanceof HoldfastError ? refused
         : new errors.Unavailable(`${at} does not speak the protocol of a bridge: ${refused.message}`);
     } finally {
@@ -87,7 +116,8 @@ class Link {
     }
   }
 
-  async #authenticate({ key, user, lease }, before) {
+  /** Proves the key with a request, and returns the answer if that proves it, too. */
+  async #prove({ key, user }, request) {
     const hello = await this.#ask('hello', { op: 'hello' });
     const challenge = Buffer.from(hello.challenge, 'base64');
     if (hello.protocol !== 1) throw new Error(`it has version ${hello.protocol}, and this client version 1`);
@@ -95,20 +125,27 @@ class Link {
     const nonce = randomBytes(32);
     const proof = (secret, who) => createHmac('sha256', secret).update(who).update(challenge).update(nonce).digest();
     this.provedMs = performance.now();
-    const welcome = await this.#ask('prove', {
-      op: 'prove', nonce: nonce.toString('base64'), proof: proof(key, 'holdfast client 1').toString('base64'),
-      lease, idle: SILENCE_MS, user, confirms: true,
+    const answer = await this.#ask('prove', {
+      ...request(proof), user, nonce: nonce.toString('base64'),
+      proof: proof(key, 'holdfast client 1').toString('base64'),
+    });
+    const theirs = Buffer.from(String(answer.proof), 'base64');
+    const expected = proof(key, 'holdfast server 1');
+    if (theirs.length !== expected.length || !timingSafeEqual(theirs, expected)) {
+      throw new errors.Denied(`${this.#at} does not have the key, so it is not your host`);
+    }
+    return answer;
+  }
+
+  async #authenticate(options, before) {
+    const welcome = await this.#prove(options, (proof) => ({
+      op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true,
       name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node',
       resume: before && {
         session: before.session,
         proof: proof(Buffer.from(before.secret, 'base64'), 'holdfast resume 1').toString('base64'),
       },
-    });
-    const theirs = Buffer.from(String(welcome.proof), 'base64');
-    const expected = proof(key, 'holdfast server 1');
-    if (theirs.length !== expected.length || !timingSafeEqual(theirs, expected)) {
-      throw new errors.Denied(`${this.#at} does not have the key, so it is not your host`);
-    }
+    }));
     for (const number of ['lease', 'frame', 'calls']) {
       if (!Number.isSafeInteger(welcome[number]) || welcome[number] < 0) throw new Error(`it has no '${number}'`);
     }
@@ -205,7 +242,7 @@ class Link {
       else asked.resolve(frame.body);
       this.#handshake.delete(frame.address);
     } else if (frame.type === 'pong') {
-      this.#owner.pong();
+      this.#owner.pong(frame);
     } else if (frame.address !== undefined) {
       this.#owner.answered(frame.address, frame);
     } else if (frame.type === 'err') {

@@ -2,6 +2,7 @@
 const { CallNumbers } = require('./call-numbers.js');
 const { errors } = require('./errors.js');
 const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
+const { Lookout, PING_EVERY_MS, SILENT_MS } = require('./lookout.js');
 const { SessionLife } = require('./session-life.js');
 const { decode } = require('./values.js');
 
@@ -18,6 +19,7 @@ const SAYS_NOTHING_OF_EARLIER = new Set(['Unavailable', 'Denied', 'ObjectGone', 
 /**
  * Carries the calls of one client. Its session survives broken connections: it connects again, to the next host if it
  * knows several, resumes the session and repeats the unanswered calls. Their numbers let the host run each only once.
+ * It breaks the connection itself when its Lookout has found a better host.
  *
  * A call that was not sent waits for a connection, for `patience` at most. The session is lost when a host refuses to
  * resume it, or when none could be reached for too long: see #isLost. Then calls that were sent fail with Unknown, and
@@ -27,6 +29,7 @@ class Session {
   #places;
   #options;
   #link; // undefined while there is no connection
+  #lookout; // of that connection; undefined if the session cannot go on at another host
   #welcome; // undefined when the session is lost
   #life;
   #numbers = new CallNumbers();
@@ -98,6 +101,10 @@ class Session {
     this.#inDoubt = false;
     this.#welcome = link.welcome;
     this.#life = new SessionLife(link.welcome.lease, link.provedMs);
+    const { node, lease } = link.welcome;
+    if (typeof node === 'string' && lease > 0 && this.#places.length > 1) {
+      this.#lookout = new Lookout(this.#places.slice(1), this.#options, node, (place) => this.#moveTo(place));
+    }
     this.#mostCalls = link.welcome.calls - 1; // beyond its limit the host would not read a cancel
     this.#pings = [];
     this.#lastPingMs = this.#lastTickMs = this.#lastHeardMs = performance.now();
@@ -279,14 +286,27 @@ class Session {
 
   // ---------------------------------------------------------------- connections
 
-  pong() {
-    if (this.#pings.length > 0) this.#proved(this.#pings.shift());
+  pong({ leader }) {
+    if (this.#pings.length === 0) return;
+    if (this.#lookout) {
+      this.#life.answered(this.#pings.shift()); // receipts stay: a host that is cut off cannot pass them on
+      this.#lookout.ponged(leader !== false);
+    } else {
+      this.#proved(this.#pings.shift());
+    }
+  }
+
+  #moveTo(place) {
+    while (this.#places[1] !== place) this.#nextPlace(); // broken() takes the last step
+    this.#link.close('the host is cut off from its cluster');
   }
 
   /** A connection has ended. */
   broken(link, reason) {
     if (link !== this.#link) return; // it was never adopted
     this.#link = undefined;
+    this.#lookout?.stop();
+    this.#lookout = undefined;
     this.#trouble = reason;
     if (this.#welcome?.lease === 0) this.#lose(); // the host may not have noticed yet, and would resume it
     this.#nextPlace(); // most likely its host is gone
@@ -416,10 +436,12 @@ class Session {
       return;
     }
     const silence = lease === 0 ? SILENCE_MS : Math.max(1_000, Math.min(SILENCE_MS, lease / 2));
+    const pingEvery = lease === 0 ? LONGEST_PING_MS
+      : Math.min(this.#lookout ? PING_EVERY_MS : LONGEST_PING_MS, lease / 8);
+    this.#lookout?.tick(now - Math.max(this.#lastHeardMs, this.#pings[0] ?? now) >= SILENT_MS, now);
     if (this.#link && now - this.#lastHeardMs >= silence) {
       this.#link.close(`nothing was heard from the host for ${silence} ms`);
-    } else if (this.#link && now - this.#lastPingMs >= (lease === 0 ? LONGEST_PING_MS
-      : Math.min(LONGEST_PING_MS, lease / 8))) {
+    } else if (this.#link && now - this.#lastPingMs >= pingEvery) {
       this.#lastPingMs = now;
       this.#pings.push(now);
       this.#link.send('{"type":"ping"}');

@@ -19,6 +19,8 @@ export class ScriptedHost {
   dismissing = () => {};
   /** What to do with a connection after its handshake; the client gets both at once. */
   welcomed = () => {};
+  /** What to do when a client asks whether it should move here; gets the frame, the connection and the host's proof. */
+  asked = () => {};
 
   /** @param {{lease?: number, frame?: number, calls?: number, resumes?: boolean}} answers parts of the handshake */
   static async start(script, answers = {}) {
@@ -63,9 +65,13 @@ export class ScriptedHost {
         connection.answer(frame, {});
         socket.end();
       } else {
-        this.proofs.push(frame.body);
         const proof = createHmac('sha256', KEY).update('holdfast server 1').update(challenge)
           .update(Buffer.from(frame.body.nonce, 'base64')).digest('base64');
+        if (frame.body.op === 'advise') {
+          this.asked(frame, connection, proof);
+          return;
+        }
+        this.proofs.push(frame.body);
         socket.cork();
         connection.answer(frame, {
           proof, session: 's', secret: challenge.toString('base64'), lease: frame.body.lease,

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.Host;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.value.DictValue;
@@ -15,15 +16,19 @@ import io.vertx.core.Future;
 import io.vertx.core.net.NetSocket;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
 
 /**
  * Handles a connection's frames until the client has authenticated: answers {@code hello} and {@code prove}, delays
- * clients with a wrong key, and opens or resumes the session. On the connection's event loop.
+ * clients with a wrong key, and opens or resumes the session. A client of another host may ask for {@link Advice}
+ * instead, and then gets no session. On the connection's event loop.
  */
 final class Admission {
+  private static final long ADVICE_POLL_MS = 100;
+
   private final BridgeConnection connection;
   private final BridgeSetup setup;
   private final NetSocket socket;
@@ -50,10 +55,10 @@ final class Admission {
     DictValue body = body(frame);
     if (body.get("op").equals(Value.of("hello"))) {
       connection.reply(frame.replyAddress, handshake.hello(setup.server()));
-    } else if (body.get("op").equals(Value.of("prove"))) {
+    } else if (body.get("op").equals(Value.of("prove")) || body.get("op").equals(Value.of("advise"))) {
       prove(frame.replyAddress, body);
     } else {
-      throw new BadArguments("'" + Addresses.AUTH + "' has the operations hello and prove, not "
+      throw new BadArguments("'" + Addresses.AUTH + "' has the operations hello, prove and advise, not "
           + shown(body.get("op")));
     }
   }
@@ -85,7 +90,11 @@ final class Admission {
       return;
     }
     try {
-      begin(replyAddress, request, proved);
+      if (body.get("op").equals(Value.of("advise"))) {
+        advise(replyAddress, request, proved, body);
+      } else {
+        begin(replyAddress, request, proved);
+      }
     } catch (HoldfastException refused) {
       proved.leave();
       throw refused;
@@ -113,6 +122,29 @@ final class Admission {
           ? Optional.of(certificate.getSubjectX500Principal()) : Optional.empty();
     } catch (SSLPeerUnverifiedException none) {
       return Optional.empty();
+    }
+  }
+
+  private void advise(String replyAddress, Handshake.Login request, Principal proved, DictValue body) {
+    String node = Handshake.text(body, "node");
+    boolean missesLeader = Handshake.has(body, "leader") && !Handshake.flag(body, "leader");
+    Host host = setup.host();
+    Advice advice = new Advice(host::reachesLeader, () -> host.hears(node), missesLeader, setup.clock().nowMs());
+    connection.authenticated(); // so that those who wait here leave room for those who connect
+    connection.answersLater();
+    decide(advice, move -> {
+      proved.leave();
+      connection.answerLate(replyAddress, DictValue.of("proof", Handshake.serverProof(request), "move", move));
+    });
+  }
+
+  private void decide(Advice advice, Consumer<Boolean> answer) {
+    Advice.Verdict verdict = connection.isClosed() || connection.isStopping() || !setup.host().repeatsCalls()
+        ? Advice.Verdict.STAY : advice.at(setup.clock().nowMs());
+    if (verdict == Advice.Verdict.NOT_YET) {
+      setup.clock().after(ADVICE_POLL_MS, () -> connection.loop().run(() -> decide(advice, answer)));
+    } else {
+      answer.accept(verdict == Advice.Verdict.MOVE);
     }
   }
 
@@ -174,7 +206,8 @@ final class Admission {
       boolean resumed) {
     connection.admitted(session, proved, request.idleMs(), request.frameBytes(), request.pickles(),
         request.confirms());
-    DictValue answer = handshake.accept(request, session, resumed, setup.host().repeatsCalls(), setup.options());
+    Optional<String> node = setup.host().repeatsCalls() ? Optional.of(setup.host().nodeId()) : Optional.empty();
+    DictValue answer = handshake.accept(request, session, resumed, node, setup.options());
     if (session.quiet().isComplete() && session.kept().succeeded()) {
       connection.welcome(replyAddress, answer);
       return;

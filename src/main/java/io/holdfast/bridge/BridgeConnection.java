@@ -45,6 +45,7 @@ final class BridgeConnection implements Session.Attachment {
 
   private Admission admission; // null once the client is known
   private AdmittedClient client; // null until it is known
+  private boolean isStranger = true;
   private int frameBytes;
   private boolean confirms;
   private PickledValues pickles; // null if the client wants JSON
@@ -136,7 +137,7 @@ final class BridgeConnection implements Session.Attachment {
   /** @throws HoldfastException saying why the frame is refused */
   void handle(InboundFrame frame) {
     if (frame.type == FrameType.PING) {
-      out.pong();
+      out.pong(client != null && !setup.host().reachesLeader());
     } else if (client == null) {
       admission.handle(frame);
     } else {
@@ -158,12 +159,18 @@ final class BridgeConnection implements Session.Attachment {
     if (promisedIdleMs > 0) {
       idleMs = idleMs == 0 ? promisedIdleMs : Math.min(idleMs, promisedIdleMs);
     }
-    setup.limiter().authenticated();
+    authenticated();
     reader.limit(options.frameBytes);
     if (clientFrameBytes < frameBytes) {
       frameBytes = clientFrameBytes;
       out.limit(frameBytes);
     }
+  }
+
+  /** The client has proved a key. */
+  void authenticated() {
+    isStranger = false;
+    setup.limiter().authenticated();
   }
 
   /** The longest frame that this client accepts, in bytes. Callable on any thread once the client is known. */
@@ -205,6 +212,13 @@ final class BridgeConnection implements Session.Attachment {
       }
       flush();
     }
+  }
+
+  /** As {@link #answeredLate}, with an answer that has a body. */
+  void answerLate(String replyAddress, DictValue body) {
+    answersLater = false;
+    reply(replyAddress, body);
+    flush();
   }
 
   /** Callable on any thread. */
@@ -447,7 +461,7 @@ final class BridgeConnection implements Session.Attachment {
       return;
     }
     closed = true;
-    listener.left(this, client == null);
+    listener.left(this, isStranger);
     reader.close();
     calls.close();
     if (client != null) {

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class ConnectionOutput {
   private static final byte[] PONG = Json.ascii("{\"type\":\"pong\"}");
+  private static final byte[] PONG_WITHOUT_LEADER = Json.ascii("{\"type\":\"pong\",\"leader\":false}");
   private static final byte[] MESSAGE_TO = Json.ascii("{\"type\":\"message\",\"address\":");
   private static final byte[] WITH_RESULT = Json.ascii(",\"headers\":{},\"body\":{\"result\":");
   private static final byte[] WITH_PICKLE = Json.ascii(",\"headers\":{},\"body\":{\"pickle\":\"");
@@ -73,8 +74,9 @@ final class ConnectionOutput {
     return did;
   }
 
-  void pong() {
-    out.frame(PONG, 0, PONG.length);
+  void pong(boolean missesLeader) {
+    byte[] pong = missesLeader ? PONG_WITHOUT_LEADER : PONG;
+    out.frame(pong, 0, pong.length);
     flushSoon();
   }
 

@@ -144,18 +144,25 @@ public final class Handshake {
         : "the client has a wrong key: give it the key that the host was started with");
   }
 
-  /** The answer to a good proof: the server's own, the session, and the limits that a client should know. */
-  DictValue accept(Login request, Session session, boolean resumed, boolean inCluster, BridgeOptions options) {
-    DictValue answer = DictValue.of(
-        "proof", base64(AuthProof.server(request.key(), request.challenge(), request.nonce())),
+  /**
+   * The answer to a good proof: the server's own, the session, and the limits that a client should know.
+   *
+   * @param node the id of this host in its cluster; empty if it has none
+   */
+  DictValue accept(Login request, Session session, boolean resumed, Optional<String> node, BridgeOptions options) {
+    DictValue answer = DictValue.of("proof", serverProof(request),
         "session", session.id(), "secret", base64(session.secret()), "lease", session.leaseMs(), "resumed", resumed,
-        "cluster", inCluster, "frame", options.frameBytes, "calls", options.callsInFlight);
-    if (!request.confirms()) {
-      return answer;
-    }
+        "cluster", node.isPresent(), "frame", options.frameBytes, "calls", options.callsInFlight);
     Map<Value, Value> more = new LinkedHashMap<>(answer.entries());
-    more.put(Value.of("confirms"), Value.of(true));
+    if (request.confirms()) {
+      more.put(Value.of("confirms"), Value.of(true));
+    }
+    node.ifPresent(id -> more.put(Value.of("node"), Value.of(id)));
     return new DictValue(more);
+  }
+
+  static String serverProof(Login request) {
+    return base64(AuthProof.server(request.key(), request.challenge(), request.nonce()));
   }
 
   /** Whether the client has that session's secret. */
@@ -174,7 +181,7 @@ public final class Handshake {
     throw new BadArguments("\"" + name + "\" must be a number of milliseconds, at least 0");
   }
 
-  private static boolean flag(DictValue body, String name) {
+  static boolean flag(DictValue body, String name) {
     if (!has(body, name)) {
       return false;
     } else if (body.get(name) instanceof BoolValue flag) {

@@ -26,6 +26,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.buffer.BufferInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
@@ -67,6 +68,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private long provedMs;
   private boolean resumed;
   private boolean inCluster;
+  private Optional<String> node = Optional.empty();
   private boolean confirms;
   private long mostCalls;
   private boolean flushWaits;
@@ -80,6 +82,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private String to;
   private Value result;
   private boolean confirm;
+  private boolean reachesLeader;
 
   private BridgeLink(ContextInternal context, NetSocket socket, BridgeAddress address, BridgePath path, byte[] nonce,
       Optional<Credentials> before) {
@@ -130,6 +133,11 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** Whether the host belongs to a cluster. Then it may refuse a call that another host has run before. */
   boolean isInCluster() {
     return inCluster;
+  }
+
+  /** The id of the host in its cluster; empty if it has none, or is too old to say. */
+  Optional<String> node() {
+    return node;
   }
 
   /** Whether the host has resumed the session. */
@@ -188,6 +196,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     to = null;
     result = NoneValue.NONE;
     confirm = false;
+    reachesLeader = true;
     if (in.nextToken() != JsonToken.START_OBJECT) {
       throw new MalformedValue("a frame is a JSON object");
     }
@@ -199,6 +208,8 @@ final class BridgeLink implements FrameDecoder.Sink {
         to = in.getText();
       } else if (name.equals("body") && token == JsonToken.START_OBJECT && challenge != null && credentials != null) {
         readResult(in);
+      } else if (name.equals("leader") && token == JsonToken.VALUE_FALSE) {
+        reachesLeader = false;
       } else {
         in.skipChildren();
       }
@@ -227,7 +238,7 @@ final class BridgeLink implements FrameDecoder.Sink {
         handshake(number, (DictValue) ValueJson.fromBytes(bytes, offset, length));
       }
     } else if (type.equals("pong")) {
-      path.ponged();
+      path.ponged(reachesLeader);
     } else if (type.equals("err")) {
       HoldfastException failure = WireError.read((DictValue) ValueJson.fromBytes(bytes, offset, length));
       if (number >= FIRST_CALL) {
@@ -302,6 +313,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     credentials = new Credentials(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0));
     resumed = Value.of(true).equals(answer.get("resumed"));
     inCluster = Value.of(true).equals(answer.get("cluster"));
+    node = answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty();
     confirms = Value.of(true).equals(answer.get("confirms"));
     mostCalls = integer(answer, "calls", Long.MAX_VALUE);
     int frameLimit = (int) Math.min(integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
@@ -317,7 +329,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     throw new IllegalArgumentException("\"" + key + "\" is missing");
   }
 
-  private static byte[] bytes(DictValue dict, String key) {
+  static byte[] bytes(DictValue dict, String key) {
     return Base64.getDecoder().decode(text(dict, key));
   }
 
@@ -325,7 +337,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     return dict.get(key) instanceof IntValue number ? number.value() : absent;
   }
 
-  private static String base64(byte[] bytes) {
+  static String base64(byte[] bytes) {
     return Base64.getEncoder().encodeToString(bytes);
   }
 
@@ -376,6 +388,13 @@ final class BridgeLink implements FrameDecoder.Sink {
   void abandon(HoldfastException reason) {
     said = reason;
     socket.close();
+  }
+
+  /** As {@link #abandon}, but at once: a silent host would never take what is not sent yet. */
+  void cut(HoldfastException reason) {
+    said = reason;
+    closed();
+    ((NetSocketInternal) socket).channelHandlerContext().close();
   }
 
   /** A client believes the TLS handshake over before the host has looked at its certificate. */

@@ -46,7 +46,8 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>When the TCP connection breaks, the path connects again: to the next host if it has several addresses. It resumes
  * the session and repeats the unanswered calls; their numbers let the host run each at most once. Calls that were not
- * sent wait for a connection, for the patience of the address at most.
+ * sent wait for a connection, for the patience of the address at most. The path breaks the connection itself when its
+ * {@link Lookout} has found a better host.
  *
  * <p>The session is lost when it cannot be resumed, or when no host could be reached for too long: for the patience,
  * or for the lease of the session if the client has acquired or leased something. Then everything it held is
@@ -108,6 +109,8 @@ public final class BridgePath implements CallPath {
   private final Map<Long, PendingCall> unsent = new LinkedHashMap<>(); // those of them that wait to be sent, or again
   private final Receipts receipts = new Receipts();
   private BridgeLink link; // null while there is no connection
+  private Lookout lookout; // of that connection; null if the session cannot go on at another host
+  private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
   private BridgeLink.Credentials credentials; // null when the session is lost
   private long nextNumber = BridgeLink.FIRST_CALL;
   private long mostCalls = MOST_CALLS; // unanswered at one time, as the host said last
@@ -218,6 +221,8 @@ public final class BridgePath implements CallPath {
     credentials = opened.credentials();
     session = credentials.session();
     life = new SessionLife(credentials.leaseMs(), opened.provedMs());
+    lookout = opened.node().filter(node -> !address.others().isEmpty() && credentials.leaseMs() > 0)
+        .map(node -> new Lookout(context, client, BridgePath::randomNonce, address, node, this::moveTo)).orElse(null);
     inDoubt = false;
     holds &= opened.isResumed();
     pings.clear();
@@ -505,11 +510,19 @@ public final class BridgePath implements CallPath {
   }
 
   /** The oldest ping without an answer was answered. */
-  void ponged() {
+  void ponged(boolean reachesLeader) {
     Long sentMs = pings.poll();
-    if (sentMs != null) {
+    if (sentMs != null && lookout == null) {
       proved(sentMs);
+    } else if (sentMs != null) {
+      life.answered(sentMs); // receipts stay: a host that is cut off has heard them, and cannot pass them on
+      lookout.ponged(reachesLeader);
     }
+  }
+
+  private void moveTo(BridgeAddress other) {
+    better = other;
+    link.cut(new Unavailable(address + " is cut off from its cluster"));
   }
 
   /** The connection has ended. @param reason the most likely one */
@@ -519,8 +532,15 @@ public final class BridgePath implements CallPath {
     }
     link = null;
     trouble = reason;
+    BridgeAddress next = better == null ? address.next() : better; // most likely its host is gone
+    better = null;
+    if (lookout != null) {
+      lookout.stop();
+      lookout = null;
+    }
     receipts.sent();
     if (closing != null) {
+      address = next;
       leave();
       return;
     }
@@ -530,7 +550,7 @@ public final class BridgePath implements CallPath {
     if (credentials != null && credentials.leaseMs() == 0) { // the host may not have noticed: it would resume it
       lose();
     }
-    address = address.next(); // most likely its host is gone
+    address = next;
     reconnect();
   }
 
@@ -649,7 +669,11 @@ public final class BridgePath implements CallPath {
     } else if (link != null && now - lastHeardMs >= life.silenceMs()) {
       link.abandon(new Unavailable("nothing was heard from " + address + " for " + life.silenceMs() + " ms"));
     }
-    if (link != null && now - lastPingMs >= life.pingEveryMs()) {
+    if (lookout != null) {
+      lookout.tick(!pings.isEmpty() && now - Math.max(lastHeardMs, pings.peek()) >= Lookout.SILENT_MS, now);
+    }
+    long pingEveryMs = lookout == null ? life.pingEveryMs() : Math.min(life.pingEveryMs(), Lookout.PING_EVERY_MS);
+    if (link != null && now - lastPingMs >= pingEveryMs) {
       lastPingMs = now;
       pings.add(now);
       CallFrames.ping(link.out());

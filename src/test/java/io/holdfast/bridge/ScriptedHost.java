@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A host that says what a test tells it to. It does the handshake and answers pings by itself; the script gets every
@@ -56,6 +57,7 @@ final class ScriptedHost {
   private final Set<NetSocket> sockets = ConcurrentHashMap.newKeySet();
   private final List<JsonObject> heard = new CopyOnWriteArrayList<>();
   private volatile boolean refusing;
+  private volatile Consumer<Connection> pinged = from -> from.say(new JsonObject().put("type", "pong"));
 
   /** @param welcome more of what the host says in the handshake */
   ScriptedHost(Vertx vertx, JsonObject welcome, BiConsumer<JsonObject, Connection> script) {
@@ -97,17 +99,15 @@ final class ScriptedHost {
   private void frame(JsonObject frame, Connection connection) {
     JsonObject body = frame.getJsonObject("body");
     if (frame.getString("type").equals("ping")) {
-      connection.say(new JsonObject().put("type", "pong"));
-    } else if (!frame.getString("address").equals("holdfast.auth")) {
+      pinged.accept(connection);
+    } else if (!frame.getString("address").equals("holdfast.auth") || body.getString("op").equals("advise")) {
       heard.add(frame);
       script.accept(frame, connection);
     } else if (body.getString("op").equals("hello")) {
       connection.answer(frame, new JsonObject().put("challenge", BASE64.encodeToString(CHALLENGE)).put("protocol", 1));
     } else if (body.getString("op").equals("prove")) {
       heard.add(frame);
-      byte[] nonce = Base64.getDecoder().decode(body.getString("nonce"));
-      connection.answer(frame, new JsonObject()
-          .put("proof", BASE64.encodeToString(AuthProof.server(RawClient.KEY, CHALLENGE, nonce)))
+      connection.answer(frame, proof(frame)
           .put("session", "s").put("secret", BASE64.encodeToString(CHALLENGE)).put("lease", body.getLong("lease"))
           .put("resumed", body.getJsonObject("resume") != null).put("cluster", false).put("frame", 1 << 20)
           .put("calls", 4_096).mergeIn(welcome));
@@ -117,6 +117,17 @@ final class ScriptedHost {
       connection.answer(frame, new JsonObject());
       connection.socket().close();
     }
+  }
+
+  /** An answer to that frame which proves the key. */
+  static JsonObject proof(JsonObject frame) {
+    byte[] nonce = Base64.getDecoder().decode(frame.getJsonObject("body").getString("nonce"));
+    return new JsonObject().put("proof", BASE64.encodeToString(AuthProof.server(RawClient.KEY, CHALLENGE, nonce)));
+  }
+
+  /** From now on, this answers pings. */
+  void onPing(Consumer<Connection> answer) {
+    pinged = answer;
   }
 
   /** The bodies that came for this operation, or to this address, in their order. */

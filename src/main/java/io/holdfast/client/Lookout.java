@@ -1,0 +1,102 @@
+package io.holdfast.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.net.NetClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Looks for a better host while that of a connection is silent or reaches no leader. The client cannot tell a lost host
+ * from a busy one, nor one that is cut off from an election. So it keeps its connection and asks the other hosts, all
+ * at once, because any of them may be silent too. Used on the context of the path only.
+ */
+final class Lookout {
+  static final long PING_EVERY_MS = 500;
+  /** A host that has left a ping unanswered for so long, and has sent nothing else, is silent. */
+  static final long SILENT_MS = 1_000;
+  /** A host that cannot be reached, or is too old for the question, is asked no more often than this. */
+  private static final long ASK_EVERY_MS = 1_000;
+
+  private enum Trouble { NONE, SILENT, NO_LEADER }
+
+  private final ContextInternal context;
+  private final NetClient client;
+  private final Supplier<byte[]> nonces;
+  private final BridgeAddress own;
+  private final String node;
+  private final Consumer<BridgeAddress> move;
+  private final List<Other> others = new ArrayList<>(); // empty while there is no trouble
+  private Trouble trouble = Trouble.NONE;
+  private boolean missesLeader;
+
+  private static final class Other {
+    private final BridgeAddress address;
+    private AdviceRequest request; // null while none is under way
+    private long nextMs = Long.MIN_VALUE;
+
+    private Other(BridgeAddress address) {
+      this.address = address;
+    }
+  }
+
+  /**
+   * @param node what the host at {@code own} is called in its cluster
+   * @param move gets the same addresses, with the better host first
+   */
+  Lookout(ContextInternal context, NetClient client, Supplier<byte[]> nonces, BridgeAddress own, String node,
+      Consumer<BridgeAddress> move) {
+    this.context = context;
+    this.client = client;
+    this.nonces = nonces;
+    this.own = own;
+    this.node = node;
+    this.move = move;
+  }
+
+  void ponged(boolean reachesLeader) {
+    missesLeader = !reachesLeader;
+    if (reachesLeader) {
+      stop();
+    }
+  }
+
+  void tick(boolean isSilent, long nowMs) {
+    Trouble now = isSilent ? Trouble.SILENT : missesLeader ? Trouble.NO_LEADER : Trouble.NONE;
+    if (now != trouble) {
+      stop();
+      trouble = now;
+      for (BridgeAddress at = own; now != Trouble.NONE && others.size() < own.others().size();) {
+        at = at.next();
+        others.add(new Other(at));
+      }
+    }
+    for (Other other : List.copyOf(others)) {
+      if (other.request == null && nowMs >= other.nextMs) {
+        other.nextMs = nowMs + ASK_EVERY_MS;
+        ask(other);
+      }
+    }
+  }
+
+  private void ask(Other other) {
+    other.request = new AdviceRequest(other.address, nonces.get(), node, trouble == Trouble.NO_LEADER);
+    Future<Boolean> advice = other.request.send(context, client);
+    advice.onSuccess(shouldMove -> {
+      other.request = null;
+      if (shouldMove && others.contains(other)) {
+        move.accept(other.address);
+      }
+    });
+  }
+
+  /** Withdraws the questions: their answers would be about a trouble that is over. */
+  void stop() {
+    List<Other> asked = List.copyOf(others);
+    others.clear();
+    trouble = Trouble.NONE;
+    asked.stream().filter(other -> other.request != null).forEach(other -> other.request.cancel());
+  }
+}
