@@ -86,7 +86,7 @@ final class LeaderSessions {
     @Override
     public Future<Void> displaced() {
       return node.equals(leadership.nodeId()) ? Future.succeededFuture() // it was elected while its client connected
-          : clock.atMost(LONGEST_GOODBYE_MS, tellDisplaced());
+          : clock.atMost(link.isSilent(node) ? 0 : LONGEST_GOODBYE_MS, tellDisplaced());
     }
 
     /** If the node missed it, its client would go on there while the lease of the session runs out. */
