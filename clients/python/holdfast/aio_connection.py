@@ -9,6 +9,7 @@ from .actor_names import proxy_type
 from .aio_proxies import classes
 from .aio_proxy import pinned
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
+from .lookout import POLL_S, Lookout
 from .outages import tell
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
@@ -351,11 +352,28 @@ class Connection:
         for call in lost:
             self._answered(call)
         self.go_on()
+        lookout = Lookout.of(self.session, address)
+        if lookout is not None:
+            self._look_out(stream, lookout)
         if had_session and not resumed and not self.closed:
             self.trouble = "the session was lost"
             tell("%s no longer has the session of this program; what the program held is lost", self.settings)
             for told in self.on_lost:
                 self.loop.call_soon(told)
+
+    def _look_out(self, stream: _Stream, lookout: Lookout) -> None:
+        """Ends the connection if there is a better host, at which the next one begins."""
+        if self.stream is not stream or self.closed:
+            return
+        better = lookout.better(self.heard)
+        if better is not None:
+            self.turn, self.trouble = self.settings.addresses.index(better) - 1, "it is cut off from its cluster"
+            stream.transport.abort()
+            return
+        if lookout.should_ping():
+            self.session.pinged = time.monotonic()
+            self._write(PING)
+        self.loop.call_later(POLL_S, self._look_out, stream, lookout)
 
     @staticmethod
     def _abort(stream: _Stream) -> None:

@@ -15,10 +15,10 @@ class Kept(Protocol):
     """What the thread needs of its connection."""
 
     closed: bool
-    tick: float
+    poll: float
 
     def attend(self) -> None:
-        """Does what is due, and may wait for a tick."""
+        """Does what is due, and may wait for `poll` seconds."""
 
 
 class Keeper:
@@ -29,7 +29,8 @@ class Keeper:
         self.lock: Any = threading.RLock()  # a signal handler may interrupt the thread that has it
         self.holds = 0  # locks that the program has: the session must not end because nobody looks after it
         self.promises = 0  # calls with a callback: their answers must be read
-        self.on_tick: List[Callable[[], None]] = []  # called about once a second
+        self.on_tick: List[Callable[[], None]] = []  # called at least once a second
+        self.watches = False  # whether the connection has to notice that its host is cut off
         self.thread: Optional[threading.Thread] = None
         self.wanted = threading.Event()
         self.alarm: Tuple[socket.socket, ...] = ()  # wakes the thread where it waits for the host
@@ -42,7 +43,10 @@ class Keeper:
             self.promises = max(0, self.promises + promises)
             if promises > 0:
                 self.wanted.set()
-            return self.holds + self.promises == 0 or self.thread is not None or self._start()
+            return not self._is_needed() or self.thread is not None or self._start()
+
+    def _is_needed(self) -> bool:
+        return self.holds + self.promises > 0 or self.watches
 
     def _start(self) -> bool:
         self.alarm = socket.socketpair()  # here, because a fork may come before the thread has run
@@ -94,7 +98,7 @@ class Keeper:
         while True:
             connection = self.connection()
             with self.lock:
-                needed = self.holds + self.promises > 0
+                needed = self._is_needed()
                 if needed:
                     idle_since = time.monotonic()
                 if connection is None or connection.closed or self.paused or time.monotonic() - idle_since > IDLE_S:
@@ -108,6 +112,7 @@ class Keeper:
                     connection.attend()
                 except Exception:  # a callback's own; the thread is needed by others
                     sys.excepthook(*sys.exc_info())
-            else:
-                self.rest(connection.tick)
-            del connection
+            seconds = connection.poll
+            if self.holds == 0:
+                connection = None  # it ends if the program has forgotten it
+            self.rest(seconds)

@@ -217,6 +217,8 @@ class Session:
         self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
         self.server = ""  # what the host calls itself
+        self.node = ""  # the id of the host in its cluster; empty if it has none, or is too old to say
+        self.misses_leader = False  # whether its last pong said so
         self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
@@ -282,6 +284,7 @@ class Session:
                 error = frame.get("error") or {}
                 raise BY_CODE.get(str(error.get("code")), Unavailable)(str(frame.get("message")))
             self.confirmed, self.pinged = max(self.confirmed, self.pinged), 0.0  # a pong
+            self.misses_leader = frame.get("leader") is False
             return None
         try:
             call = self.pending.get(int(address))
@@ -406,6 +409,7 @@ class Session:
         resumed = bool(welcome["resumed"])
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
         self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
+        self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
@@ -471,6 +475,21 @@ class Session:
                                % (call, self.settings, patience))
             return Unavailable("%s did not run: %s did not answer for %g s" % (call, self.settings, patience))
         return None
+
+
+def advice(settings: Settings, node: str, misses_leader: bool) -> Generator[bytes, Dict[str, Any], bool]:
+    """As Session.handshake, but only asks whether to move to this host. That has no effect there.
+
+    @param node: the client's own host, which says that it misses the leader, or else is silent"""
+    hello = yield _auth(1, {"op": "hello"})
+    challenge, nonce = base64.b64decode(Session._checked(hello)["challenge"]), os.urandom(32)
+    question: Dict[str, Any] = {"op": "advise", "nonce": _base64(nonce), "node": node, "user": settings.user,
+                                "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
+    if misses_leader:
+        question["leader"] = False
+    answer = Session._checked((yield _auth(2, question)))
+    return answer.get("move") is True and hmac.compare_digest(
+        base64.b64decode(answer["proof"]), _proof(settings.key, b"holdfast server 1", challenge, nonce))
 
 
 # What these removed can be put back, as long as the host is not told that we have the answer.

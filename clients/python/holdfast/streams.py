@@ -6,7 +6,9 @@ import struct
 import sys
 import threading
 import time
-from typing import Any, Callable, Optional, Tuple, Type
+from typing import Any, Callable, Dict, Generator, Optional, Tuple, Type
+
+from .protocol import Frames
 
 QUIET_S = 0.05  # after so long without a word, the host may have gone
 SLOW_S = 0.05  # a write that takes longer reads meanwhile: the host may wait for that
@@ -30,6 +32,21 @@ def _writable(made: socket.socket, seconds: float) -> bool:
     poll = select.poll()
     poll.register(made, select.POLLOUT)
     return bool(poll.poll(seconds * 1000))
+
+
+def converse(made: socket.socket, steps: Generator[bytes, Dict[str, Any], bool]) -> bool:
+    """Sends the frames of a handshake, and gives it the answers. @return its outcome"""
+    frames = Frames()
+    try:
+        made.sendall(next(steps))
+        while True:
+            data = made.recv(4096)
+            if not data:
+                raise EOFError("it closed the connection")
+            for answer in frames.feed(data):
+                made.sendall(steps.send(answer))
+    except StopIteration as done:
+        return bool(done.value)
 
 
 def stream_of(made: socket.socket, tick: float, is_tls: bool) -> "Plain":

@@ -1,7 +1,8 @@
 """One connection for all threads of a process.
 
 No thread of its own reads it: of the threads that wait for answers, one reads for all. Only while somebody must hear of
-something without waiting, a background thread takes part."""
+something without waiting, a background thread takes part. That includes all the time at a host of a cluster, if the
+program knows others."""
 import contextlib
 import os
 import random
@@ -14,11 +15,12 @@ from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
 
 from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .keeper import Keeper
+from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import close_at_exit, connections
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
-from .streams import QUIET_S, Plain, readable, stream_of
+from .streams import QUIET_S, Plain, converse, readable, stream_of
 from .values import Opener
 
 READ_BYTES = 65_536  # the memory for more is mapped anew for each call, which takes 20 µs
@@ -38,8 +40,9 @@ Orphan = Tuple[int, str, str, str, int]  # the process, the prefix of a lock, wh
 class Connection:
     """Calls a host, for all threads of this process. After a fork, the child has a connection of its own."""
 
-    def __init__(self, settings: Settings, opener: Opener) -> None:
-        self.settings, self.opener = settings, opener
+    def __init__(self, settings: Settings, opener: Opener, is_spare: bool = False) -> None:
+        """@param is_spare: whether it is made for a signal handler, which should start no thread"""
+        self.settings, self.opener, self.is_spare = settings, opener, is_spare
         self.closed = False
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
         self._begin()
@@ -58,7 +61,8 @@ class Connection:
         self.dropped: Deque[Tuple[int, str]] = deque()  # objects whose last proxy has gone
         self.orphans: Deque[Orphan] = deque()  # what threads held when they ended
         self.away_since: Optional[float] = time.monotonic()  # the host has answered nothing since then
-        self.tick = self.settings.tick
+        self.tick = self.poll = self.settings.tick  # the second is that of the background thread
+        self.lookout: Optional[Lookout] = None
         self.heard = 0.0
         self.probing = False  # whether calls are held back until the host has answered a ping
         self.pinging = False  # whether the background thread keeps the promise of `idle`
@@ -289,7 +293,7 @@ class Connection:
         if ',"holder":' in rest:
             self._refuse_if_interrupted()
         if self.spare is None:
-            self.spare = Connection(self.settings._replace(idle=None), self.opener)
+            self.spare = Connection(self.settings._replace(idle=None), self.opener, is_spare=True)
         return self.spare
 
     def _end_pause(self, pause: Optional[List[bytes]]) -> None:
@@ -526,7 +530,8 @@ class Connection:
             made = socket.create_connection(address, min(CONNECT_S, longest))
             if self.settings.tls is not None:
                 made = self.settings.tls.wrap_socket(made, server_hostname=address[0])
-            resumed = self._introduce(made, longest)
+            made.settimeout(min(longest, max(self.settings.patience, self.tick)))
+            resumed = converse(made, self.session.handshake())
         except Denied as error:
             self.refusal = error
             if made is not None:
@@ -541,6 +546,8 @@ class Connection:
             if made is not None:
                 made.close()
             raise
+        self.lookout = None if self.is_spare or self.closed else Lookout.of(self.session, address)
+        self.poll = self.tick if self.lookout is None else min(self.tick, POLL_S)
         self._connected(stream_of(made, self.tick, self.settings.tls is not None), resumed)
         close_at_exit()
         if not resumed and self.session.begun > 1 and not self.closed:
@@ -549,21 +556,6 @@ class Connection:
                 self.told.extend(self.on_lost)
         if self.closed and not self.leaving and self.stream is not None:  # meanwhile, by another thread
             self._broken(self.stream)
-
-    def _introduce(self, made: socket.socket, longest: float) -> bool:
-        made.settimeout(min(longest, max(self.settings.patience, self.tick)))
-        steps = self.session.handshake()
-        frames: Frames = Frames()
-        try:
-            made.sendall(next(steps))
-            while True:
-                data = made.recv(READ_BYTES)
-                if not data:
-                    raise EOFError("it closed the connection")
-                for answer in frames.feed(data):
-                    made.sendall(steps.send(answer))
-        except StopIteration as done:
-            return bool(done.value)
 
     def _connected(self, stream: Plain, resumed: bool) -> None:
         lost: List[Call] = []
@@ -589,6 +581,9 @@ class Connection:
         if self.settings.idle is not None and not self.pinging:
             self.pinging = True
             self.keeper.count(holds=1)
+        self.keeper.watches = self.lookout is not None
+        if self.keeper.watches:
+            self.keeper.count()
 
     # ---------------------------------------------------------------- calls that nobody waits for any longer
 
@@ -732,7 +727,7 @@ class Connection:
         """Reads for callbacks, or only sees to it that the connection lives."""
         self._free()
         promised = self.keeper.promises > 0
-        patience = self.tick if promised else 0
+        patience = self.poll if promised else 0
 
         def read() -> None:
             stream = self.stream
@@ -745,8 +740,19 @@ class Connection:
                 self._give_up()
         if not self._while_reading(read, patience):
             self._ping()
-        if not promised:
-            self.keeper.rest(self.tick)
+        self._look_out()
+
+    def _look_out(self) -> None:
+        """Ends the connection if there is a better host. That wakes a thread that reads or writes, which goes there."""
+        stream, lookout = self.stream, self.lookout
+        if stream is None or lookout is None or self.closed:
+            return
+        better = lookout.better(self.heard)
+        if better is not None:
+            self.turn, self.trouble = self.settings.addresses.index(better), "it is cut off from its cluster"
+            stream.end()
+        elif not self.probing and lookout.should_ping():
+            self._ping_now()
 
     def _give_up(self) -> None:
         """Of calls with a callback, those that have waited for too long."""

@@ -1,12 +1,14 @@
 package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.HostNetwork;
+import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedLock;
@@ -162,6 +164,11 @@ class MovingClientsIT {
     round++;
     programs.put("node", NodeProgram.start(Path.of("."), "src/test/node/moving.mjs", HostProcess.KEY, all,
         "node-" + round));
+    PythonScript.Interpreter python = PythonScript.newest().orElseGet(() -> abort("no Python is installed"));
+    for (String kind : List.of("threads", "asyncio")) {
+      programs.put(kind, HoldfastProcess.startCommand(Path.of("."), Map.of("PYTHONPATH", "clients/python"), List.of(
+          python.program().toString(), "src/test/python/moving.py", HostProcess.KEY, all, kind + "-" + round, kind)));
+    }
     held = connect(all).lock("java-" + round);
     active = connect(all);
     Calls.await(held.acquire(), "a lock");
@@ -178,7 +185,7 @@ class MovingClientsIT {
 
   private void tellPrograms() throws IOException {
     for (HoldfastProcess program : programs.values()) {
-      program.type("go on\n");
+      program.type("go on");
     }
   }
 
