@@ -51,6 +51,7 @@ The classes, methods and errors of the package `holdfast`. Start with [the guide
 | `Address` | a tuple of host and port |
 | `Key` | the key of an actor: a text or a whole number |
 | `A`, `B` | classes of your actors |
+| `P` | a class of proxies |
 | `K`, `V` | the types of your keys and values |
 
 [The manager](#the-manager) · [Proxies](#proxies) · [Actors](#actors) · [What methods return](#what-methods-return) ·

@@ -1,21 +1,29 @@
 """Tests actors without a host."""
 import asyncio
 import copy
+import json
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import is_dataclass
 from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Tuple, Type, TypeVar, cast
 from urllib.parse import unquote
 
 from . import actor_turns
+from ._operations import ObjectOperations
+from .actor_calls import Method, Mismatch
 from .actor_names import Key, actor_at
-from .actors import Actor, Effects, Message, Recorder
-from .errors import BY_CODE, BadArguments, Denied, NoSuchObject, Unavailable
+from .actors import Actor, Effects, Message, Recorder, split
+from .errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, TooLarge, Unavailable
 from .times import Span, in_ms
+from .values import encoded
 
 A = TypeVar("A", bound=Actor)
 B = TypeVar("B", bound=Actor)
 START_MS = 1_767_225_600_000  # the beginning of 2026
 MOST_STEPS = 100_000
+# The limits of a host.
+MOST_BYTES = 1 << 20
+MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
 
 
 class ActorKit(Generic[A]):
@@ -98,10 +106,10 @@ class ActorKit(Generic[A]):
             own[name] = due
         return has_come
 
-    def _call(self, call: Message) -> Any:
-        result = self._run(call)
+    def _call(self, call: Message, method: Optional[Method]) -> Any:
+        result = self._run(_checked(call, method))
         self._deliver()
-        return result
+        return result if method is None else method.result_of(result)
 
     def _deliver(self) -> None:
         waiting: Dict[Tuple[str, str], List[Message]] = {}
@@ -118,17 +126,14 @@ class ActorKit(Generic[A]):
     def _try(self, sender: str, message: Message) -> bool:
         """@return false if it has to be tried again"""
         try:
-            self._run(message)
+            self._run(message, is_tried_again=True)
         except Unavailable:
             return False
         except Exception as error:
-            name = type(error).__name__
-            reply = {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name,
-                     "message": str(error)}
             if message.op == actor_turns.REFUSED:
                 self.failures.append(error)
             else:
-                self._outbox.append((sender, Message(sender, actor_turns.REFUSED, [*message, reply])))
+                self._outbox.append((sender, Message(sender, actor_turns.REFUSED, [*message, _reply(error)])))
         return True
 
     def _class_of(self, name: str) -> Optional[Type[Actor]]:
@@ -142,9 +147,12 @@ class ActorKit(Generic[A]):
         if question.object in self._running:
             raise Denied("the question would wait for ever: %s; use send"
                          % " -> ".join([*self._running, question.object]))
-        return self._run(question)
+        try:
+            return self._run(question)
+        except Exception as error:
+            raise actor_turns.error_in(_reply(error)) from error
 
-    def _run(self, call: Message) -> Any:
+    def _run(self, call: Message, is_tried_again: bool = False) -> Any:
         name, kind = call.object, self._class_of(call.object)
         if name in self._stubs:
             return self._stubs[name](call)
@@ -154,20 +162,46 @@ class ActorKit(Generic[A]):
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
                 "now_ms": self._now_ms}
-        given = copy.deepcopy(call.args)
-        args, named = ((), given) if isinstance(given, dict) else (given, {})
         self._running.append(name)
         try:
-            outcome = actor_turns.run(kind, turn, args, named, self._ask, _finish)
+            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
+        except Mismatch as mismatch:
+            raise TypeError(str(mismatch)) from None
         except actor_turns.Unfit as unfit:
             raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit
         finally:
             self._running.pop()
+        encoded((outcome.result,))
+        result = copy.deepcopy(outcome.result)
         if outcome.effects is not None:
             if actor_turns.only_reads(kind._methods.get(call.op)):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
+            self._check(name, outcome.effects, outcome.messages)
+            for message in outcome.messages if call.op != actor_turns.REFUSED else ():
+                target = self._class_of(message.object)
+                if target and message.op not in target._methods and not hasattr(ObjectOperations, message.op):
+                    raise (Unavailable if is_tried_again else NoSuchOperation)(
+                        "%s.%s had no effect: it sends '%s' to %s, whose class has no such method; check the name"
+                        % (name, call.op, message.op, message.object))
             self._commit(name, outcome.effects, outcome.messages)
-        return outcome.result
+        return result
+
+    def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
+        """Refuses what a host would."""
+        reminders = effects["reminders"]
+        kept = {*self._reminders.get(name, ()), *(each["name"] for each in reminders)} - set(effects["cancelled"])
+        if len(messages) > MOST_MESSAGES or len(kept) > MOST_REMINDERS:
+            raise TooLarge("%s may send %d messages in one call, and have %d reminders; send or set fewer"
+                           % (name, MOST_MESSAGES, MOST_REMINDERS))
+        for what, data in (("state", effects["state"]), *(("message", each.args) for each in messages),
+                           *(("reminder", each["args"]) for each in reminders)):
+            if _least_bytes(data) > MOST_BYTES:
+                raise TooLarge("a %s of %s has more than 1 MiB as JSON, the limit; keep less in it" % (what, name))
+        if any(not 0 < len(each["name"]) <= LONGEST_REMINDER_NAME or each["at_ms"] > LATEST_MS for each in reminders):
+            raise BadArguments("a reminder has a name of 1 to %d characters, and comes before the year 2286; check its "
+                               "name and the unit of its time" % LONGEST_REMINDER_NAME)
+        if any(not each.object or each.op == "drop" for each in messages):
+            raise BadArguments("an actor cannot send drop, or call the host; send other calls of objects")
 
     def _commit(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         if effects["deleted"]:
@@ -182,13 +216,36 @@ class ActorKit(Generic[A]):
         self._outbox.extend((name, each) for each in messages)
 
 
+def _checked(call: Message, method: Optional[Method]) -> Message:
+    """Fails as a worker does if the call cannot travel. It stays as it was written, for the test to look at."""
+    encoded((actor_turns.as_sent(call, method).args,))
+    return call
+
+
+def _reply(error: Exception) -> Dict[str, Any]:
+    """What a host tells an actor of the error of another object."""
+    name = type(error).__name__
+    return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error)}
+
+
+def _least_bytes(data: Any) -> int:
+    """As JSON, without the tags that a host adds."""
+    if isinstance(data, dict):
+        return 1 + sum(2 + _least_bytes(key) + _least_bytes(item) for key, item in data.items())
+    if isinstance(data, (list, tuple, set, frozenset)):
+        return 1 + sum(1 + _least_bytes(item) for item in data)
+    if isinstance(data, (str, float, bool, type(None))):
+        return len(json.dumps(data, ensure_ascii=False).encode(errors="replace"))
+    if isinstance(data, (bytes, int)):
+        return len(data) * 4 // 3 if isinstance(data, bytes) else 1 + data.bit_length() * 3 // 10
+    return _least_bytes(getattr(data, "__dict__", None)) if is_dataclass(data) and not isinstance(data, type) else 1
+
+
 def _finish(method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
     """On another thread, because the test may have an event loop of its own."""
-    ask = effects.ask
+    async def awaited(get: Callable[[], Any]) -> Any:
+        return get()
 
-    async def awaited(question: Message) -> Any:
-        return ask(question)
-
-    effects.ask = awaited
+    effects.wait = awaited
     with ThreadPoolExecutor(1) as thread:
         return thread.submit(asyncio.run, method).result()

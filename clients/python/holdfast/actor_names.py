@@ -33,6 +33,22 @@ def actor_at(type: Any, key: Key) -> Reference:
     return Reference(type, type + "/" + _ESCAPED.sub(_in_bytes, text), 0)
 
 
+def class_at(name: str) -> Any:
+    """The class that this program has for the actor of this name; None if it has none."""
+    type, slash, _ = name.partition("/")
+    return defined.get(type) if slash else None
+
+
+def method_at(proxy: Any, name: str, call: Any) -> Any:
+    """The method of a proxy, with the conversions of the actor's class. A proxy that was made with the name of the type
+    gets data, unless its manager opens instances."""
+    kind = proxy._kind
+    if kind is None and defined and proxy._line.settings.instances:
+        at = getattr(proxy, "_at", None)  # a proxy for asyncio may not have found its object yet
+        kind = None if at is None or proxy_type(at) else class_at(at.name)
+    return call if kind is None else kind._holdfast_method(name, proxy._line, call)
+
+
 def proxy_type(at: Reference) -> str:
     """The type that decides the class of a proxy. Empty for an actor, whose type may be named as a built-in one is."""
     return "" if not at.incarnation and at.name.startswith(at.type + "/") else at.type

@@ -1,14 +1,10 @@
 """What both managers need for actors whose classes the program has."""
 import functools
 import os
-import sys
 from typing import TYPE_CHECKING, Any, Coroutine, Iterable, List, Optional, TypeVar, overload
 
 from .actor_names import defined
-from .errors import Failed, RemoteTraceback
 from .protocol import Settings
-from .proxies import Remote
-from .proxy import MOST_MADE
 
 if TYPE_CHECKING:
     from .actor_worker import InProgram
@@ -29,34 +25,10 @@ def returned(call: Any) -> Any:
     return call
 
 
-def own_error(kind: Any, failed: Failed) -> Exception:
-    """The exception as its own class, if the module of the actor has one of that name. Nothing is imported."""
-    for base in kind.__mro__:
-        found = getattr(sys.modules.get(base.__module__), "__dict__", {}).get(failed.type)
-        if isinstance(found, type) and issubclass(found, Exception) and found is not Failed:
-            try:
-                error = found.__new__(found)
-                error.args, error.__cause__ = failed.arguments, RemoteTraceback(failed.stack)
-                str(error)
-                return error
-            except Exception:  # it needs more than its arguments
-                break
-    return failed
-
-
 @functools.lru_cache(maxsize=None)
-def proxy_class(kind: Any) -> Any:
-    """Of proxies for threads."""
-    class ActorProxy(Remote):
-        __slots__ = ()
-
-        def _send(self, op: str, arguments: str, tries: int = MOST_MADE) -> Any:
-            try:
-                return super()._send(op, arguments, tries)
-            except Failed as failed:
-                error = own_error(kind, failed)
-            raise error
-    return ActorProxy
+def proxy_class(remote: Any, kind: Any) -> Any:
+    """Of the proxies for the actors of one class. @param remote: the class for threads, or that for asyncio"""
+    return type("ActorProxy", (remote,), {"__slots__": (), "_kind": kind})
 
 
 class OwnActors:

@@ -1,11 +1,14 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
 import inspect
 import marshal
+import weakref
 from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Type
 
-from .actor_names import actor_at
-from .actor_state import restore, state_of
-from .actors import Actor, Effects, Message
+from .actor_calls import Method, Mismatch, method_of
+from .actor_guards import InstanceWatch, freeze, members_of, watch_of
+from .actor_names import actor_at, class_at
+from .actor_values import Writer, attributes, fill, from_state
+from .actors import Actor, Effects, Message, Take, split
 from .errors import TooLarge, error_of
 
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
@@ -18,7 +21,7 @@ class Unfit(Exception):
 
 
 class Outcome(NamedTuple):
-    """`effects` is None if the method has only read."""
+    """`result` is its data. `effects` is None if the method has only read."""
 
     result: Any
     effects: Optional[Dict[str, Any]]
@@ -42,31 +45,52 @@ def error_in(reply: Dict[str, Any]) -> BaseException:
     return error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
 
 
+def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:
+    """The call as it travels."""
+    if method is None:
+        return call
+    args, named = method.sent(*split(call.args), as_user)
+    return call._replace(args=named or list(args))
+
+
 def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dict[str, Any],
-        ask: Callable[[Message], Any], finish: Callable[[Coroutine[Any, Any, Any], Effects], Any]) -> Outcome:
-    """Raises Unfit, or what the method raises. @param finish: runs an async method to its end"""
-    method = turn["method"]
-    if method == REFUSED:
-        method, args = "refused", (Message(*args[:3]), error_in(args[3]))
-    elif method not in kind._methods:
-        raise Unfit("a class of %s with the method '%s'" % (kind._type, method))
+        ask: Callable[[Message], Any], sent: Take, finish: Callable[[Coroutine[Any, Any, Any], Effects], Any],
+        is_test: bool = False) -> Outcome:
+    """Raises Unfit or Mismatch before the method begins, or what that raises.
+
+    @param finish: runs an async method to its end"""
+    name, method = turn["method"], method_of(kind, turn["method"])
+    if name == REFUSED:
+        name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
+    elif method is None:
+        raise Unfit("a class of %s with the method '%s'" % (kind._type, name))
     actor = (kind._factory or kind)()
     if type(actor) is not kind or "_effects" in vars(actor):
         raise TypeError("the factory of %s must return a new instance of that class each time" % kind.__name__)
-    effects = actor._effects = Effects(turn, ask)
+    effects = actor._effects = Effects(turn, ask, sent)
+    before = load(actor, turn["version"], turn["state"])
+    if method is not None:
+        args, named = method.received(args, named)
+    shared = watch_of(kind)
+    is_thorough = shared.is_thorough(name) or is_test
+    own = InstanceWatch(actor, is_thorough)
+    begun = shared.begin(is_thorough)
     try:
-        before = load(actor, turn["version"], turn["state"])
-        known = set(vars(actor))
-        result = getattr(actor, method)(*args, **named)
+        result = getattr(actor, name)(*args, **named)
         if inspect.iscoroutine(result):
             result = finish(result, effects)
     finally:
-        actor._effects = None
-    for name in vars(actor).keys() - known:
-        if not name.startswith("_"):
-            raise TypeError("the attribute '%s' of %s cannot be stored: it has no annotation. Declare it in the class, "
-                            "or begin its name with _. The call had no effect" % (name, kind.__name__))
-    state = _changed(actor, _initial(kind) if effects.deleted else before)
+        effects.end()
+        refusal = shared.end(begun, is_thorough)
+        members, values, instance = members_of(actor), _values(actor), weakref.ref(actor)
+        del actor
+        if (held := instance()) is not None:
+            freeze(held)
+    if refusal is not None:
+        raise refusal
+    own.check(members)
+    result = result if method is None else method.result_data(result)
+    state = _changed(kind, values, _initial(kind) if effects.deleted else before)
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages):
         return Outcome(result, None, [])
@@ -76,31 +100,55 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
                    [message for message, _ in effects.messages])
 
 
+def _as_written(message: Message) -> Message:
+    """With the arguments that the sender has given, if its target's class can still take them."""
+    method = method_of(class_at(message.object), message.op)
+    try:
+        args, named = split(message.args) if method is None else method.received(*split(message.args))
+    except Mismatch:
+        return message
+    return message._replace(args=named or list(args))
+
+
 def load(actor: Actor, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
     """Gives the actor a stored state. @return the same in the form of its own version"""
     try:
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)
-        restore(actor, actor.upgrade(version, state) if 0 < version < actor._version else state)
-        return state_of(actor)
+        fill(actor, actor.upgrade(version, state) if 0 < version < actor._version else state, from_state)
+        return _state(type(actor), _values(actor))
     except Exception as error:  # whatever upgrade() does
         raise Unfit("a class of %s that can take its state of version %d (%s: %s)"
                     % (actor._type, version, type(error).__name__, error)) from error
 
 
 def _initial(kind: Type[Actor]) -> Dict[str, Any]:
-    blank = object.__new__(kind)
-    restore(blank, {})
-    return state_of(blank)
+    return _state(kind, _values(fill(object.__new__(kind), {}, from_state)))
 
 
-def _changed(actor: Actor, before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
-    state = state_of(actor)
+def _values(actor: Actor) -> Dict[str, Any]:
+    return {name: getattr(actor, name, None) for name in attributes(type(actor))}
+
+
+def _state(kind: Type[Actor], values: Dict[str, Any]) -> Dict[str, Any]:
+    """A copy, as data. @raises TypeError: names the attribute that cannot be stored"""
+    state, writer = {}, Writer()
+    for name, hint in attributes(kind).items():
+        try:
+            state[name] = writer.write(values[name], hint)
+        except TypeError as error:
+            raise TypeError("the attribute '%s' of %s cannot be stored: %s. The call had no effect"
+                            % (name, kind.__name__, error)) from None
+    return state
+
+
+def _changed(kind: Type[Actor], values: Dict[str, Any], before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
+    state = _state(kind, values)
     exact = _exact(state)
     if len(exact) > _MOST_BYTES:
         largest = max(state, key=lambda name: len(_exact(state[name])))
         raise TooLarge("the state of %s has more than 1 MiB, the limit, most of it in the attribute '%s'; keep less in "
-                       "one actor. The call had no effect" % (type(actor).__name__, largest))
+                       "one actor. The call had no effect" % (kind.__name__, largest))
     return None if exact == _exact(before) else state
 
 

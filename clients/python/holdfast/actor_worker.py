@@ -1,6 +1,7 @@
 """A worker that runs the methods of actors. It keeps nothing from one call to the next."""
 import asyncio
 import contextlib
+import functools
 import os
 import pickle
 import secrets
@@ -11,15 +12,17 @@ from multiprocessing.managers import RemoteError
 from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
 
 from . import actor_turns
+from .actor_calls import Mismatch
 from .actor_links import BridgeLink, Link, ListenerLink, worker
 from .actor_names import defined
 from .actors import Actor, Effects, Message
-from .errors import BY_CODE, Denied
+from .errors import BY_CODE, Denied, Unavailable
 from .outages import tell
 from .processes import forget, stop_at_exit
 from .protocol import Settings, addresses_of
 
-MOST_THREADS = 256
+MOST_THREADS = 256  # beside those that wait in ask
+MOST_ASKING = 2_000  # each has a thread and a connection
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 # The host has understood the request and said no, or it could not be written. Another attempt would not help.
@@ -32,13 +35,14 @@ class _Stay:
     def __init__(self) -> None:
         self.id = secrets.token_hex(16)
         self.over = threading.Event()
-        self.threads = self.busy = 0
+        self.threads = self.busy = self.asking = 0
 
 
 class ActorWorker:
     """Has a thread for each call that runs, and one more that waits for the next. Async methods share an event loop."""
 
-    def __init__(self, connect: Callable[[], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
+    def __init__(self, connect: Callable[[Tuple[Any, ...]], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
+        """@param connect: takes the classes"""
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
         self._offers = {name: actor_turns.described(kind) for name, kind in self._classes.items()}
@@ -81,7 +85,7 @@ class ActorWorker:
 
     @contextlib.contextmanager
     def _link(self) -> Iterator[Link]:
-        link = self._connect()
+        link = self._connect(tuple(self._classes.values()))
         self._links.add(link)
         try:
             if self._closed.is_set():
@@ -118,17 +122,25 @@ class ActorWorker:
                 stay.over.set()
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
 
-    def _count(self, stay: _Stay, more_busy: int) -> None:
-        """Starts another thread if none is left to take the next call."""
+    def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
+        """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:
+        their answers may need a thread of this worker."""
         with self._lock:
+            if more_asking > 0 and stay.asking >= MOST_ASKING:
+                raise Unavailable("%d calls of the worker %s wait in ask, the limit; try again later, or start more "
+                                  "workers" % (MOST_ASKING, self._name))
             stay.busy += more_busy
-            if stay.busy == stay.threads < MOST_THREADS:
-                threading.Thread(target=self._serve, args=(stay,), name="holdfast-actor", daemon=True).start()
-                stay.threads += 1
+            stay.asking += more_asking
+            if stay.busy == stay.threads and stay.threads - stay.asking < MOST_THREADS:
+                if stay.threads == MOST_THREADS:
+                    worker.allow_many_connections()
+                with contextlib.suppress(RuntimeError):  # the system has no more threads, so the next call waits
+                    threading.Thread(target=self._serve, args=(stay,), name="holdfast-actor", daemon=True).start()
+                    stay.threads += 1
 
-    def _retires(self, stay: _Stay) -> bool:
+    def _retires(self, stay: _Stay, was_idle: bool) -> bool:
         with self._lock:
-            is_spare = stay.threads - stay.busy > 1
+            is_spare = stay.threads - stay.busy > 1 if was_idle else stay.threads - stay.asking > MOST_THREADS
             stay.threads -= is_spare
             return is_spare
 
@@ -150,18 +162,25 @@ class ActorWorker:
         done: List[Dict[str, Any]] = []
         while True:
             try:
+                if done and stay.threads - stay.asking > MOST_THREADS:  # it was started while others asked
+                    link.call("take", stay.id, done, 0, 0)
+                    done = []
+                    if self._retires(stay, False):
+                        return
                 tasks = link.call("take", stay.id, done, 1, IDLE_MS)
             except _REFUSALS as error:
                 why = worker.refused("the host cannot take the answer, so the call had no effect: %s" % error)
                 link.call("take", stay.id, [{"id": each["id"], "error": why} for each in done], 0, 0)
                 raise
-            if not tasks and self._retires(stay):
+            if not tasks and self._retires(stay, True):
                 return
             done = [dict(self._answer(stay, link, task), id=task["id"]) for task in tasks if "turn" in task]
 
     def _answer(self, stay: _Stay, link: Link, task: Dict[str, Any]) -> Dict[str, Any]:
         turn = task["turn"]
         troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
+        in_use = threading.Lock()  # the link takes one call at a time, and the method may have threads
+        is_over = False
 
         def call(op: str, argument: Any) -> Any:
             try:
@@ -172,19 +191,34 @@ class ActorWorker:
                 raise
 
         def ask(question: Message) -> Any:
-            reply = call("actor_asks", question._asdict())
+            with in_use:
+                if is_over:
+                    raise RuntimeError("the call of this actor has ended; ask before the method returns")
+                self._count(stay, 0, 1)
+                try:
+                    reply = call("actor_asks", question._asdict())
+                finally:
+                    self._count(stay, 0, -1)
             if reply["code"]:
                 raise actor_turns.error_in(reply)
             return reply["result"]
 
+        sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
         self._count(stay, 1)
         try:
-            outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, self._finish)
+            try:
+                outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, sent,
+                                          self._finish)
+            finally:
+                with in_use:
+                    is_over = True
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
                 call("actor_sends", [message._asdict() for message in outcome.messages])
         except actor_turns.Unfit as unfit:
             answer = {"lacks": str(unfit)}
+        except Mismatch as mismatch:
+            answer = {"error": _described(link, TypeError(str(mismatch)), turn["method"])}
         except BaseException as error:  # sys.exit() too: the caller has to know
             answer = {"error": _described(link, error, turn["method"])}
         finally:
@@ -198,9 +232,9 @@ class ActorWorker:
             if self._loop is None:
                 self._loop = asyncio.new_event_loop()
                 threading.Thread(target=_run, args=(self._loop,), name="holdfast-actor-loop", daemon=True).start()
-        loop, ask = self._loop, effects.ask
+        loop = self._loop
         with ThreadPoolExecutor(1) as asker:  # has a thread only if the method asks
-            effects.ask = lambda question: loop.run_in_executor(asker, ask, question)
+            effects.wait = lambda get: loop.run_in_executor(asker, get)
             result, error = asyncio.run_coroutine_threadsafe(_caught(method), loop).result()
         if error is not None:
             raise error
@@ -232,7 +266,8 @@ def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optiona
     """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
     classes = [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
     settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
-    return ActorWorker(lambda: BridgeLink(settings) if user else ListenerLink(host), name, classes) if classes else None
+    connect = functools.partial(BridgeLink, settings) if user else functools.partial(ListenerLink, host)
+    return ActorWorker(connect, name, classes) if classes else None
 
 
 class InProgram:
@@ -251,7 +286,7 @@ class InProgram:
             wanted = {**self.classes, **{kind._type: kind for kind in classes}}
             if wanted == self.classes:
                 return
-            new = ActorWorker(lambda: BridgeLink(self._settings), "actors-%d" % self.pid, wanted.values())
+            new = ActorWorker(functools.partial(BridgeLink, self._settings), "actors-%d" % self.pid, wanted.values())
             new.start(self._settings.patience)
             old, self._worker, self.classes = self._worker, new, wanted
             if old is None:

@@ -1,17 +1,23 @@
 """Durable objects of your own classes: the host has the state, and a worker has only the code."""
 import builtins
 import copy
+import functools
 import inspect
 import re
+import threading
 from datetime import datetime, timedelta, timezone
 from typing import Any, Callable, ClassVar, Dict, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union, overload
 
 from ._operations import ObjectOperations
-from .actor_names import Key, actor_at, defined
-from .actor_state import restore
+from .actor_calls import Method, method_of, through_proxy
+from .actor_names import Key, actor_at, class_at, defined
+from .actor_sends import by_signature, call_of
+from .actor_values import fill, from_state
+from .proxy import Proxy
 from .times import Span, Time, in_ms, interval_ms, moment_ms
 
 A = TypeVar("A", bound="Actor")
+P = TypeVar("P", bound=Proxy)
 F = TypeVar("F", bound=Callable[..., Any])
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
@@ -25,17 +31,52 @@ class Message(NamedTuple):
     args: Any
 
 
-class Effects:
-    """What the running method can see of its host, and what it wants done there."""
+Take = Callable[[Message, Optional[Method]], Any]  # a call, and its method if this program has the class
 
-    def __init__(self, turn: Dict[str, Any], ask: Callable[[Message], Any]) -> None:
+
+class Effects:
+    """What the running method can see of its host, and what it wants done there. Change it inside `with`, because
+    another thread may come just as the method returns."""
+
+    def __init__(self, turn: Dict[str, Any], ask: Callable[[Message], Any], sent: Take) -> None:
+        """@param sent: gives the call as it travels"""
         self.key: str = turn["key"]
         self.now_ms: int = turn["now_ms"]
         self.due: Dict[str, int] = dict(turn["reminders"])
-        self.ask = ask
-        self.deleted = False
+        self.ask, self.sent = ask, sent
+        self.wait: Callable[[Callable[[], Any]], Any] = lambda get: get()  # an async method gets an awaitable
+        self.deleted = self.has_ended = False
         self.messages: List[Tuple[Message, bool]] = []  # and whether the target is an actor
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
+        self._lock = threading.RLock()
+
+    def __enter__(self) -> "Effects":
+        self._lock.acquire()
+        if self.has_ended:
+            self._lock.release()
+            raise RuntimeError("the call of this actor has ended; do this before the method returns")
+        return self
+
+    def __exit__(self, *error: Any) -> None:
+        self._lock.release()
+
+    def end(self) -> None:
+        with self._lock:
+            self.has_ended = True
+
+    def send(self, to_actor: bool, call: Message, method: Optional[Method]) -> None:
+        with self:
+            self.messages.append((self.sent(call, method), to_actor))
+
+    def answer_to(self, question: Message, method: Optional[Method]) -> Any:
+        def get() -> Any:
+            with self:
+                sent = self.sent(question, method)
+            result = self.ask(sent)
+            return result if method is None else method.result_of(result)
+        with self:
+            wait = self.wait
+        return wait(get)
 
 
 def reads(method: F) -> F:
@@ -99,30 +140,38 @@ class Actor:
 
     def delete(self) -> None:
         """Removes the state and all reminders. Messages are still delivered."""
-        effects = self._running()
-        effects.deleted, effects.due, effects.reminders = True, {}, {}
-        restore(self, {})
+        with self._running() as effects:
+            effects.deleted, effects.due, effects.reminders = True, {}, {}
+            fill(self, {}, from_state)
 
     @overload
     def send(self, target: Type[A], key: Key) -> A: ...
 
     @overload
+    def send(self, target: Type[P], key: str) -> P: ...
+
+    @overload
     def send(self, target: str, key: Optional[Key] = None) -> Any: ...
 
-    def send(self, target: Union[str, Type[A]], key: Optional[Key] = None) -> Any:
+    def send(self, target: Union[str, Type[Any]], key: Optional[Key] = None) -> Any:
         """Sends a message to an actor, or without a key to the object of that name: `self.send("jobs").put(1)`. It
-        arrives once, when this method is durable. Nobody gets its result."""
-        return Recorder(target, key, lambda message: self._running().messages.append((message, key is not None)))
+        arrives once, when this method is durable. Nobody gets its result. With the class of its proxy, the call is
+        checked as that checks it: `self.send(holdfast.proxies.Queue, "jobs").put(1)`."""
+        to_actor = key is not None and not _is_proxy_class(target)
+        return Recorder(target, key, lambda call, method: self._running().send(to_actor, call, method))
 
     @overload
     def ask(self, target: Type[A], key: Key) -> A: ...
 
     @overload
+    def ask(self, target: Type[P], key: str) -> P: ...
+
+    @overload
     def ask(self, target: str, key: Optional[Key] = None) -> Any: ...
 
-    def ask(self, target: Union[str, Type[A]], key: Optional[Key] = None) -> Any:
+    def ask(self, target: Union[str, Type[Any]], key: Optional[Key] = None) -> Any:
         """Calls an operation that only reads, and waits at most 30 s for its result. An async method awaits it."""
-        return Recorder(target, key, lambda message: self._running().ask(message))
+        return Recorder(target, key, lambda call, method: self._running().answer_to(call, method))
 
     def remind(self: A, name: str, when: Time) -> A:
         """Has a method of this actor called once: `self.remind("end", 60).abandon()`. Replaces the reminder of this
@@ -144,45 +193,70 @@ class Actor:
 
     def cancel_reminder(self, name: str) -> None:
         """Removes the reminder of this name, if there is one."""
-        effects = self._running()
-        effects.due.pop(name, None)
-        effects.reminders.pop(name, None)
+        with self._running() as effects:
+            effects.due.pop(name, None)
+            effects.reminders.pop(name, None)
 
     def _reminding(self: A, name: str, at_ms: int, every_ms: Optional[int]) -> A:
-        def note(call: Message) -> None:
-            effects = self._running()
-            effects.due[name] = at_ms
-            effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=call.args)
+        def note(call: Message, method: Optional[Method]) -> None:
+            with self._running() as effects:
+                args = effects.sent(call, method).args
+                effects.due[name] = at_ms
+                effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=args)
         return Recorder(type(self), self.key, note)  # type: ignore[return-value]
 
+    @classmethod
+    def _holdfast_method(cls, name: str, line: Any, call: Callable[..., Any]) -> Callable[..., Any]:
+        """For proxies, which do not import the modules of actors."""
+        return functools.partial(through_proxy, cls, name, line, call)
+
     def _running(self) -> Effects:
-        if self._effects is None:
+        if self._effects is None or self._effects.has_ended:
             raise RuntimeError("no call of this %s runs. Do this in a method, before it returns; call the actor with "
                                "m.actor(), or in a test with holdfast.ActorKit" % type(self).__name__)
         return self._effects
 
 
+def split(args: Any) -> Tuple[Any, Dict[str, Any]]:
+    """The arguments of a Message: by position, and by name."""
+    return ((), args) if isinstance(args, dict) else (args, {})
+
+
+def _is_proxy_class(target: Any) -> bool:
+    return isinstance(target, type) and issubclass(target, Proxy)
+
+
 class Recorder:
     """Makes a Message of each call of a method. If it knows the class of the target, it checks the call."""
 
-    def __init__(self, target: Union[str, Type[Actor]], key: Any, take: Callable[[Message], Any]) -> None:
-        self._name = target if key is None and isinstance(target, str) else actor_at(target, key).name
-        self._methods = None if isinstance(target, str) else target._methods
+    def __init__(self, target: Union[str, Type[Any]], key: Any, take: Take) -> None:
+        self._proxy = target if _is_proxy_class(target) else None
+        self._kind: Any = None if isinstance(target, str) or self._proxy else target
+        self._is_by_name = key is None and isinstance(target, str)
+        if self._proxy and not isinstance(key, str):
+            raise TypeError("the name of an object is text, not %r; pass it after the class of its proxy" % (key,))
+        self._name: str = key if self._proxy else str(target) if self._is_by_name else actor_at(target, key).name
         self._take = take
 
     def __getattr__(self, op: str) -> Callable[..., Any]:
         if op.startswith("_"):
             raise AttributeError(op)
-        if self._methods is not None and op not in self._methods:
-            raise AttributeError("%s has no method '%s', but %s" % (self._name, op, ", ".join(self._methods)))
-        return lambda *args, **named: self._take(Message(self._name, op, copy.deepcopy(self._one(op, args, named))))
+        if self._kind is not None and op not in self._kind._methods:
+            raise AttributeError("%s has no method '%s', but %s" % (self._name, op, ", ".join(self._kind._methods)))
+        return lambda *args, **named: self._record(op, args, named)
 
-    def _one(self, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
+    def _record(self, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
+        method = None if self._proxy else method_of(self._kind or class_at(self._name), op)
+        of_proxy = (call_of(self._proxy, op, args, named) if self._proxy
+                    else by_signature(self._name, op, args, named) if self._is_by_name and method is None else None)
+        op, given = of_proxy or (op, self._in_one_way(op, method if self._kind else None, args, named))
+        return self._take(Message(self._name, op, copy.deepcopy(given)), method)
+
+    def _in_one_way(self, op: str, method: Optional[Method], args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         """A message has its arguments either by position or by name."""
-        if self._methods is not None:
-            signature = inspect.signature(self._methods[op])
-            signature.bind(None, *args, **named)
-            given = list(signature.parameters.values())[1:1 + len(args)]
+        if method is not None:
+            method.signature.bind(None, *args, **named)
+            given = list(method.signature.parameters.values())[1:1 + len(args)]
             if named and all(each.kind is each.POSITIONAL_OR_KEYWORD for each in given):
                 return {**{each.name: value for each, value in zip(given, args)}, **named}
         if args and named:

@@ -7,14 +7,13 @@
 A task that is cancelled cancels its call on the host. If the call had taken effect already, that is undone: the item of
 a queue goes back, a lock is released."""
 import asyncio
-import functools
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, List, Optional, Sequence, Tuple, Type, TypeVar, Union
 from typing import Coroutine, Set, cast, overload
 
 from ._aio_objects import Objects
 from ._aio_operations import HostOperations
 from .actor_names import Key, actor_at, proxy_type
-from .actor_proxies import OwnActors, own_error
+from .actor_proxies import OwnActors, proxy_class
 from .aio_connection import Connection
 from .aio_holds import Held
 from .aio_namesakes import actor_or_namesake, run_or_namesake
@@ -22,14 +21,14 @@ from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
 from .calls import batch, guarded, watch, within
-from .errors import Denied, Failed, HoldfastError
+from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
 from .locks import WORKERS
 from .manager import Registry
 from .namesakes import chosen_by
 from .options import given as given_options, lifetime
 from .protocol import Address, Settings, addresses_of, prefix_of
-from .proxy import HOST, MOST_MADE, Asked, Life
+from .proxy import HOST, Asked, Life
 from .times import Time, in_seconds
 from .together import Together
 from .values import Reference, encoded
@@ -147,13 +146,15 @@ class Manager(Registry, _Objects):
     @chosen_by(actor_or_namesake)
     def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The actor of this type and key: `await m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
-        at, kind = actor_at(type, key), Remote if isinstance(type, str) else _proxy_class(cast(Any, type))
+        at, kind = actor_at(type, key), Remote if isinstance(type, str) else proxy_class(Remote, cast(Any, type))
 
         async def offered() -> Found:
             await asyncio.to_thread(self._actors.run, self._line.settings, self._actors.missing())
             return at, None, None
         is_ready = self._host is None or not self._actors.missing()
-        return kind(self._line, at) if is_ready else kind(self._line, None, offered)
+        proxy = kind(self._line, at)
+        proxy._making = None if is_ready else offered
+        return proxy
 
     @chosen_by(run_or_namesake)
     async def run_actors(self, *classes: Type["Actor"]) -> None:
@@ -235,21 +236,6 @@ class Manager(Registry, _Objects):
 
     async def __aexit__(self, *error: Any) -> None:
         await self.shutdown()
-
-
-@functools.lru_cache(maxsize=None)
-def _proxy_class(kind: Any) -> Any:
-    """Of the proxies for the actors of this class."""
-    class ActorProxy(Remote):
-        __slots__ = ()
-
-        async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
-            try:
-                return await super()._run(op, rest, args, tries)
-            except Failed as failed:
-                error = own_error(kind, failed)
-            raise error
-    return ActorProxy
 
 
 @overload

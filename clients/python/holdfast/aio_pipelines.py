@@ -26,7 +26,10 @@ class Answer:
         """Waits for the result, or raises the error of the call."""
         self._seen = True
         await self._arrived()
-        return from_ms(self._open()) if self._is_time else self._open()
+        return self._shown(self._open())
+
+    def _shown(self, result: Any) -> Any:
+        return from_ms(result) if self._is_time else result
 
     async def _arrived(self) -> None:
         if self._get is None and not self._call.done:

@@ -7,6 +7,7 @@ import weakref
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
+from .actor_names import method_at
 from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
@@ -411,12 +412,13 @@ class Remote(Proxy):
     """An object of somebody's own class. Its methods are those of the class, as coroutines."""
 
     __slots__ = ()
+    _kind: Any = None  # the class, if it is an actor and the program has named that
 
     def __getattr__(self, name: str) -> Callable[..., Answer[Any]]:
         if name[:1] == "_":
             raise AttributeError(name)
-        return lambda *args, **named: (self._send(name, encoded_named(args, named)) if named
-                                       else self._call(name, *args))
+        return method_at(self, name, lambda *args, **named: (self._send(name, encoded_named(args, named)) if named
+                                                             else self._call(name, *args)))
 
 
 classes: DictOf[str, Type[Proxy]] = {

@@ -218,7 +218,7 @@ class Manager(Registry, _Objects):
         at = actor_at(type, key)
         if self._host is not None and self._actors.missing():
             self._actors.run(self._line.settings, self._actors.missing())
-        return (Remote if isinstance(type, str) else proxy_class(cast(Any, type)))(self._line, at)
+        return (Remote if isinstance(type, str) else proxy_class(Remote, cast(Any, type)))(self._line, at)
 
     @chosen_by(run_or_namesake)
     def run_actors(self, *classes: Type["Actor"]) -> None:

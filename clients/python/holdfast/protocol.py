@@ -11,8 +11,8 @@ import time
 from collections import deque
 from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
-from .errors import (BY_CODE, Denied, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge, Unavailable,
-                     Unknown, came_late, error_of)
+from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
+                     Unavailable, Unknown, came_late, error_of)
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
@@ -340,8 +340,11 @@ class Session:
         code, message = str(error.get("code")), str(error.get("message", frame.get("message")))
         if code in ("BadArguments", "NoSuchOperation"):
             message = explained(message, self.server)
-        return error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
+        made = error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
                         self.opener.instance(error.get("instance")))
+        if isinstance(made, Failed) and error.get("instance"):
+            made.__dict__["_pickle"] = from_json(error["instance"])  # the class of an actor may know what is in it
+        return made
 
     def value(self, body: Dict[str, Any]) -> Any:
         """The result in the body of an answer."""

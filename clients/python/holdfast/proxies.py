@@ -6,6 +6,7 @@ from collections.abc import MutableMapping, MutableSequence, MutableSet
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
 from . import _operations as operations, natives
+from .actor_names import method_at
 from .arguments import entries_of, items_of, value_of
 from .consumer import Consumer
 from .errors import NoSuchOperation
@@ -418,11 +419,12 @@ class Remote(Proxy):
     """An object of somebody's own class. Its methods are those of the class."""
 
     __slots__ = ()
+    _kind: Any = None  # the class, if it is an actor and the program has named that
 
     def __getattr__(self, name: str) -> Callable[..., Any]:
         if name[:1] == "_":
             raise AttributeError(name)
-        return _Method(self, name)
+        return method_at(self, name, _Method(self, name))
 
     def __call__(self, *args: Any) -> Any:
         return self._call("__call__", *args)

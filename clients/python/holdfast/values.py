@@ -17,6 +17,7 @@ from . import numpy_values
 PROTOCOL = 4  # which every supported Python reads and writes
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
+Find = Callable[[str, str], Any]  # the class for a module and a name in a pickle
 _text: Callable[[str], str] = json.encoder.encode_basestring_ascii  # in C, where there is such a thing
 
 # Classes that only carry data: to make an instance, or to set its attributes, does nothing else.
@@ -44,7 +45,7 @@ _DATA: Dict[str, Tuple[str, ...]] = {
 }
 
 
-class _Getattr:
+class Getattr:
     """Stands for getattr in one pickle, in which a time zone finds the method that makes it."""
 
     __slots__ = ("was_called",)
@@ -172,17 +173,20 @@ class Opener:
             return proxies(Reference(token.typeid, token.id, token.address))
 
         class Reader(pickle.Unpickler):
-            getattr: Optional[_Getattr] = None
+            getattr: Optional[Getattr] = None
+            others: Optional[Find] = None
 
             def find_class(self, module: str, name: str) -> Any:
                 if module == "multiprocessing.managers" and name in ("RebuildProxy", "Token"):
                     return rebuild if name == "RebuildProxy" else _Token
                 if module == __name__ and name == "proxy":
                     return proxy
-                if outer.instances or name in _DATA.get(module, ()):
+                if outer.instances and self.others is None or name in _DATA.get(module, ()):
                     return super().find_class(module, name)
+                if self.others is not None and not numpy_values.is_of_numpy(module, name):
+                    return self.others(module, name)
                 if (module, name) == ("builtins", "getattr"):
-                    self.getattr = self.getattr or _Getattr()
+                    self.getattr = self.getattr or Getattr()
                     return self.getattr
                 raise _HasNumpy if numpy_values.is_of_numpy(module, name) else _refusal(module, name)
 
@@ -194,10 +198,17 @@ class Opener:
         self._part_reader: Type[pickle.Unpickler] = PartReader
 
     def pickled(self, text: str) -> Any:
-        return self.loads(binascii.a2b_base64(text))
+        data = binascii.a2b_base64(text)
+        try:
+            return self.loads(data)
+        except Exception as error:
+            error.__dict__["_unopened"] = data  # the class of an actor may know what is in it
+            raise
 
-    def loads(self, data: bytes) -> Any:
-        reader = self._reader(io.BytesIO(data))
+    def loads(self, data: bytes, others: Optional[Find] = None) -> Any:
+        """@param others: finds the classes that are not plain data"""
+        reader: Any = self._reader(io.BytesIO(data))
+        reader.others = others
         try:
             return _checked(reader.load(), reader)
         except _HasNumpy:
@@ -222,13 +233,11 @@ class Opener:
 
     def instance(self, value: Any) -> Optional[BaseException]:
         """The exception itself, which an error may have as {"$bytes": …}. None if it may or can not be opened."""
-        if not self.instances or not isinstance(value, dict) or "$bytes" not in value:
-            return None
         try:
-            opened = self.loads(base64.b64decode(value["$bytes"]))
+            opened = self.loads(from_json(value)) if value else None
         except Exception:  # whatever the class does: then the error is described instead
             return None
-        return opened if isinstance(opened, BaseException) else None
+        return opened if isinstance(opened, BaseException if self.instances else Exception) else None
 
 
 def from_json(value: Any) -> Any:

@@ -1,0 +1,143 @@
+"""The arguments and the result of a method of an actor, on their way between its caller and its worker."""
+import functools
+import inspect
+import pickle
+from types import CoroutineType
+from typing import Any, Callable, Dict, List, Optional, Sequence, Set, Tuple
+
+from .actor_pickles import StandIn, hints_of, opened, own_error
+from .actor_values import PLAIN, Convert, converts, from_call, to_call
+from .errors import Failed
+from .values import encoded
+
+Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
+
+
+class Mismatch(Exception):
+    """The arguments of a call do not fit this version of the class. The method has not begun."""
+
+
+class Method:
+    """Converts by the annotations of one method."""
+
+    def __init__(self, kind: Any, name: str) -> None:
+        function = kind._methods[name]
+        self.kind, self.name = kind, "%s.%s" % (kind.__name__, name)
+        self.signature = inspect.signature(function)
+        self._outermost = inspect.signature(function, follow_wrapped=False)  # a decorator may add arguments
+        self._counts: Set[int] = set()  # of arguments by position that are known to fit
+        hints = hints_of(function)
+        self._result = hints.pop("return", Any)
+        self._converts = any(map(converts, hints.values()))
+        self._by_position: List[Any] = []
+        self._by_name: Dict[str, Any] = {}
+        self._more = self._more_named = Any
+        for each in list(self.signature.parameters.values())[1:]:
+            hint = hints.get(each.name, Any)
+            if each.kind is each.VAR_POSITIONAL:
+                self._more = hint
+            elif each.kind is each.VAR_KEYWORD:
+                self._more_named = hint
+            if each.kind in (each.POSITIONAL_ONLY, each.POSITIONAL_OR_KEYWORD):
+                self._by_position.append(hint)
+            if each.kind in (each.POSITIONAL_OR_KEYWORD, each.KEYWORD_ONLY):
+                self._by_name[each.name] = hint
+
+    def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
+        """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
+        where they can, and `received` does not depend on the names of their classes."""
+        if not self._converts or not as_user and _can_be_pickled((args, named)):
+            return args, named
+        return self._each(args, named, to_call)
+
+    def received(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
+        """The arguments as the method takes them. @raises Mismatch: only here"""
+        try:
+            if named or len(args) not in self._counts:
+                self._outermost.bind(None, *args, **named)
+                if not named and len(args) <= len(self._by_position):
+                    self._counts.add(len(args))
+            if self._converts:
+                args, named = self._each(args, named, from_call)
+        except Exception as error:
+            raise Mismatch("%s cannot take these arguments: %s. It did not run; pass what its signature says"
+                           % (self.name, error if type(error) in (TypeError, ValueError) else repr(error))) from error
+        unknown = (named or not PLAIN.issuperset(map(type, args))) and StandIn.within((args, named))
+        if unknown:
+            raise Mismatch("%s cannot take an instance of %s, because the worker cannot open that class. It did not "
+                           "run; name the class in the annotation, or pass plain data" % (self.name, unknown))
+        return args, named
+
+    def result_data(self, result: Any) -> Any:
+        return result if type(result) in PLAIN else to_call(result, self._result)
+
+    def result_of(self, data: Any) -> Any:
+        """The call has taken effect. So a result that does not fit this version of the class stays data."""
+        try:
+            return from_call(data, self._result)
+        except Exception:
+            return data
+
+    def _each(self, args: Sequence[Any], named: Dict[str, Any], convert: Convert) -> Arguments:
+        hints = self._by_position + [self._more] * len(args)
+        return ([convert(each, hint) for each, hint in zip(args, hints)],
+                {name: convert(each, self._by_name.get(name, self._more_named)) for name, each in named.items()})
+
+
+@functools.lru_cache(maxsize=None)
+def _method(kind: Any, name: str) -> Method:
+    return Method(kind, name)
+
+
+def method_of(kind: Any, name: str) -> Optional[Method]:
+    """None if there is no class, or it has no such method."""
+    return _method(kind, name) if kind is not None and name in kind._methods else None
+
+
+def _can_be_pickled(value: Any) -> bool:
+    try:
+        encoded((value,))
+        return True
+    except (pickle.PicklingError, AttributeError, TypeError):  # such as a class that a function has defined
+        return False
+
+
+def through_proxy(kind: Any, name: str, line: Any, call: Callable[..., Any], /, *args: Any, **named: Any) -> Any:
+    """Makes the call of a proxy, for threads or for asyncio, with what the class says about it."""
+    method = method_of(kind, name)
+    if method is not None:
+        args, named = method.sent(args, named, line.settings.user is not None)  # type: ignore[assignment]
+
+    def shown(result: Any) -> Any:
+        return result if method is None else method.result_of(result)
+
+    def despite(error: Exception) -> Any:
+        opener = line.session.opener
+        if isinstance(error, Failed):
+            raise own_error(kind, error, opener)
+        data = getattr(error, "_unopened", None)
+        if data is not None:
+            result = shown(opened(functools.partial(opener.loads, data), (kind,), opener.instances))
+            if not StandIn.within(result):
+                return result
+        raise error
+
+    async def awaited(coroutine: Any) -> Any:
+        try:
+            return shown(await coroutine)
+        except Exception as error:
+            failure = error
+        return despite(failure)
+
+    try:
+        result = call(*args, **named)
+    except Exception as error:
+        failure = error
+    else:
+        if isinstance(result, CoroutineType):
+            return awaited(result)
+        if not hasattr(type(result), "_shown"):
+            return shown(result)
+        result._shown = shown  # the answer of a pipeline
+        return result
+    return despite(failure)

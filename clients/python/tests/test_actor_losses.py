@@ -1,0 +1,141 @@
+"""An actor refuses the change that it would lose, and sends what the proxy of its target would."""
+import dataclasses
+import functools
+import threading
+import unittest
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from typing import Any, Callable, ClassVar
+
+import holdfast
+from holdfast import Actor, ActorKit, actor_guards, proxies
+
+
+@dataclasses.dataclass
+class Post:
+    likes: int = 0
+
+    @functools.cached_property
+    def title(self) -> str:
+        return "tea"
+
+
+class Room(Actor, type="room"):
+    members = []  # type: ignore[var-annotated]
+    LIMITS = {"free": [1]}
+    GROUPS = defaultdict(list)  # type: ignore[var-annotated]
+    seats = [None] * (actor_guards.MOST_WATCHED + 1)
+    pinned = Post()
+    visits = 0
+    _cache: dict[str, int] = {}
+    shared: ClassVar[list[int]] = []
+    count: int = 0
+    posts: dict[str, list[Post]] = {"old": [Post()]}
+
+    def __init__(self, mails: Any = None) -> None:
+        self.guests: list[str] = []
+        self.topic = ""
+        self.mails = mails
+
+    def do(self, seen: list[int] = []) -> Any:  # noqa: B006
+        self.count += 1
+        return self._action(self, seen)
+
+    _action: Any = None
+
+
+class RoomTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.kit = ActorKit(Room, 1)
+        Room.use_factory(Room)
+
+    def run_in_room(self, action: Callable[..., Any], kit: Any = None) -> Any:
+        Room._action = staticmethod(action)
+        return (kit or self.kit).actor.do()
+
+    def test_a_change_outside_the_state_is_refused_and_undone(self) -> None:
+        for name, action in (("members", lambda room, _: room.members.append("ann")),
+                             ("LIMITS", lambda room, _: Room.LIMITS["free"].append(2)),
+                             ("GROUPS", lambda room, _: room.GROUPS["a"].append(2)),
+                             ("seats", lambda room, _: room.seats.__setitem__(3, "ann")),
+                             ("pinned", lambda room, _: setattr(room.pinned, "likes", 1)),
+                             ("visits", lambda room, _: setattr(Room, "visits", 1)),
+                             ("fresh", lambda room, _: setattr(Room, "fresh", 1)),
+                             ("posts", lambda room, _: Room.posts.clear()),
+                             ("guests", lambda room, _: room.guests.append("ann")),
+                             ("topic", lambda room, _: setattr(room, "topic", "tea")),
+                             (r"do\(seen\)", lambda room, seen: seen.append(1))):
+            self.assertRaisesRegex(TypeError, "'%s' of Room has changed" % name, self.run_in_room, action)
+        self.assertTrue(self.kit.is_deleted())
+        self.assertEqual(([], {"free": [1]}, None, Post(), 0),
+                         (Room.members, Room.LIMITS, Room.seats[3], Room.pinned, Room.visits))
+
+    def test_constants_caches_and_dependencies_are_allowed(self) -> None:
+        mails: list[str] = []
+        Room.use_factory(lambda: Room(mails))
+        self.addCleanup(Room.LIMITS.pop, "paid")
+        Room.LIMITS["paid"] = [9]
+        self.run_in_room(lambda room, _: (room.LIMITS["paid"], room.GROUPS["none"], room._cache.update(a=1),
+                                          room.pinned.title, room.shared.append(1), room.mails.append("hello")))
+        self.assertEqual((1, ["hello"]), (self.kit.state.count, mails))
+
+    def test_a_change_is_refused_although_another_call_ends_first(self) -> None:
+        changed, other_has_ended = threading.Event(), threading.Event()
+        with ThreadPoolExecutor(1) as thread:
+            guilty = thread.submit(self.run_in_room, lambda room, _: (room.members.append("ann"), changed.set(),
+                                                                      other_has_ended.wait()))
+            changed.wait()
+            try:
+                self.assertRaises(TypeError, self.run_in_room, lambda room, _: 0, ActorKit(Room, 2))
+            finally:
+                other_has_ended.set()
+            self.assertRaisesRegex(TypeError, "'members'", guilty.result)
+
+    def test_what_outlives_its_call_can_only_read(self) -> None:
+        held: list[Any] = []
+        self.run_in_room(lambda room, _: held.extend((room, room.send("jobs"), room.remind("a", 1), room.ask("jobs"))))
+        room, message, reminder, question = held
+        for late in (lambda: setattr(room, "count", 5), lambda: room.posts.pop("old"), room.delete, reminder.do,
+                     lambda: room.posts["old"].append(Post()), lambda: setattr(room.posts["old"][0], "likes", 1),
+                     lambda: message.put(1), question.size, lambda: room.cancel_reminder("a")):
+            self.assertRaisesRegex(RuntimeError, "before (it|the method) returns", late)
+        self.assertEqual((1, {"old": [Post()]}, []), (room.count, room.posts, self.kit.sent))
+
+    def test_a_state_that_would_change_is_refused(self) -> None:
+        self.assertRaisesRegex(TypeError, "same list in two places", self.run_in_room,
+                               lambda room, _: room.posts.update(new=room.posts["old"]))
+        self.assertRaisesRegex(TypeError, "'author', which is no field", self.run_in_room,
+                               lambda room, _: setattr(room.posts["old"][0], "author", "ann"))
+
+    def test_a_message_to_a_built_in_type_is_the_call_of_its_proxy(self) -> None:
+        minute = timedelta(minutes=1)
+        for send, op, args in ((lambda to: to("a").put(1, delay=60), "put", [1, None, 60_000]),
+                               (lambda to: to("a").put(item=1, delay=minute), "put", [1, None, 60_000]),
+                               (lambda to: to("a").put(item=1, key="k"), "put_unique", [1, "k", None, 0, 0]),
+                               (lambda to: to("a").put("k", 1, ttl=2), "put", ["k", 1, 2_000]),
+                               (lambda to: to("a").expire("k", minute), "expire", ["k", 60_000]),
+                               (lambda to: to("a").release(n=2), "release", [2]),
+                               (lambda to: to("a").expire_after(ttl=1), "expire_after", [1_000, False]),
+                               (lambda to: to(proxies.Dict, "a").expire("k", 60), "expire", ["k", 60_000]),
+                               (lambda to: to("a").put(1, None, 60_000), "put", [1, None, 60_000]),
+                               (lambda to: to("a").put(item=1, delay_ms=5), "put", {"item": 1, "delay_ms": 5}),
+                               (lambda to: to("a").update(price=3), "update", {"price": 3})):
+            self.run_in_room(lambda room, _: send(room.send))
+            self.assertEqual(("a", op, args), self.kit.sent[-1])
+
+    def test_a_wrong_message_fails_the_sending_call(self) -> None:
+        for error, says, send in ((TypeError, r"put\(item, block", lambda to: to("a").put(1, dealy=60)),
+                                  (TypeError, "a time is", lambda to: to("a").put(1, delay="soon")),
+                                  (TypeError, "name the type", lambda to: to("a").acquire(timeout=1)),
+                                  (TypeError, "not one call", lambda to: to(proxies.Queue, "a").consume()),
+                                  (AttributeError, "no method 'putt'", lambda to: to(proxies.Queue, "a").putt(1)),
+                                  (holdfast.NoSuchOperation, "no such method", lambda to: to("room", 2).od()),
+                                  (holdfast.BadArguments, "drop", lambda to: to("a").drop())):
+            self.assertRaisesRegex(error, says, self.run_in_room, lambda room, _: send(room.send))
+        self.assertEqual([], self.kit.sent)
+
+    def test_reminders_have_the_limits_of_a_host(self) -> None:
+        self.assertRaises(holdfast.BadArguments, self.run_in_room, lambda room, _: room.remind("", 1).do())
+        self.assertRaises(holdfast.TooLarge, self.run_in_room,
+                          lambda room, _: [room.remind(str(number), 1).do() for number in range(1_001)])
