@@ -341,7 +341,7 @@ class Session:
         if code in ("BadArguments", "NoSuchOperation"):
             message = explained(message, self.server)
         made = error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
-                        self.opener.instance(error.get("instance")))
+                        self.opener.instance(error.get("instance"), str(error.get("type"))))
         if isinstance(made, Failed) and error.get("instance"):
             made.__dict__["_pickle"] = from_json(error["instance"])  # the class of an actor may know what is in it
         return made

@@ -231,13 +231,17 @@ class Opener:
         except ImportError as error:
             raise pickle.UnpicklingError("the value is of numpy, which this program lacks; install numpy") from error
 
-    def instance(self, value: Any) -> Optional[BaseException]:
-        """The exception itself, which an error may have as {"$bytes": …}. None if it may or can not be opened."""
+    def instance(self, value: Any, kind: str = "") -> Optional[BaseException]:
+        """The exception itself, which an error may have as {"$bytes": …}. None if it may or can not be opened.
+
+        @param kind: the type of the error. Without `instances`, that decides the class"""
         try:
             opened = self.loads(from_json(value)) if value else None
         except Exception:  # whatever the class does: then the error is described instead
             return None
-        return opened if isinstance(opened, BaseException if self.instances else Exception) else None
+        if self.instances:
+            return opened if isinstance(opened, BaseException) else None
+        return opened if isinstance(opened, Exception) and type(opened).__name__ == kind else None
 
 
 def from_json(value: Any) -> Any:
