@@ -26,12 +26,19 @@ import java.util.stream.BaseStream;
  * properties convert as everywhere else, see {@link BeanProperties}.
  */
 final class BeanConversion implements Conversion {
-  private static final ObjectMapper MAPPER = BeanProperties.mapper();
+  static final ObjectMapper MAPPER = BeanProperties.mapper();
 
   private final JavaType type;
+  private final ObjectMapper mapper;
 
-  private BeanConversion(JavaType type) {
+  private BeanConversion(JavaType type, ObjectMapper mapper) {
     this.type = type;
+    this.mapper = mapper;
+  }
+
+  /** For {@link AnnotatedRecord}, which has checked the components. */
+  static Conversion ofRecord(JavaType type, ObjectMapper mapper) {
+    return new BeanConversion(type, mapper);
   }
 
   /**
@@ -54,7 +61,7 @@ final class BeanConversion implements Conversion {
       throw new IllegalArgumentException(raw.getName() + " can be written but not read back: Jackson finds no way to "
           + "make one; make it a record, or give it a constructor without parameters or a @JsonCreator");
     }
-    return new BeanConversion(type);
+    return new BeanConversion(type, MAPPER);
   }
 
   /** Classes of Java's own that have no conversion hold threads, files, connections …, which no copy can be. */
@@ -94,7 +101,7 @@ final class BeanConversion implements Conversion {
         }
       }
     }
-    if (!any) {
+    if (!any && !written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be a value: it has no public "
           + "getters or fields; make it a record");
     }
@@ -127,9 +134,9 @@ final class BeanConversion implements Conversion {
 
   @Override
   public Object toJava(Value value) {
-    try (TokenBuffer tokens = new TokenBuffer(MAPPER, false)) {
+    try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       BeanProperties.write(tokens, value);
-      return MAPPER.readerFor(type).readValue(tokens.asParserOnFirstToken());
+      return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
     } catch (IOException e) {
       throw new IllegalArgumentException(BeanProperties.message(e), e);
     }
@@ -140,9 +147,9 @@ final class BeanConversion implements Conversion {
     if (object == null) {
       return Value.none();
     }
-    try (TokenBuffer tokens = new TokenBuffer(MAPPER, false)) {
-      MAPPER.writeValue(tokens, object);
-      return JavaValues.toValue(MAPPER.readValue(tokens.asParserOnFirstToken(), Object.class));
+    try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
+      (type.isRecordType() ? mapper.writerFor(type) : mapper.writer()).writeValue(tokens, object);
+      return JavaValues.toValue(mapper.readValue(tokens.asParserOnFirstToken(), Object.class));
     } catch (IOException e) {
       throw new IllegalArgumentException(BeanProperties.message(e), e);
     }

@@ -19,6 +19,8 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.value.BoolValue;
@@ -39,7 +41,10 @@ import java.util.Map;
 final class BeanProperties extends NopAnnotationIntrospector {
   private static final long serialVersionUID = 1;
 
-  private BeanProperties() {
+  private final boolean formatsTimes; // Jackson does so only with a module that it does not come with
+
+  private BeanProperties(ObjectMapper mapper) {
+    formatsTimes = !mapper.getRegisteredModuleIds().contains("jackson-datatype-jsr310");
   }
 
   static ObjectMapper mapper() {
@@ -47,7 +52,8 @@ final class BeanProperties extends NopAnnotationIntrospector {
     ObjectMapper mapper = JsonMapper.builder().findAndAddModules()
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
     return mapper.setAnnotationIntrospector(
-        AnnotationIntrospector.pair(mapper.getSerializationConfig().getAnnotationIntrospector(), new BeanProperties()));
+        AnnotationIntrospector.pair(mapper.getSerializationConfig().getAnnotationIntrospector(),
+            new BeanProperties(mapper)));
   }
 
   static boolean isOurs(Annotated property) {
@@ -57,18 +63,39 @@ final class BeanProperties extends NopAnnotationIntrospector {
 
   @Override
   public Object findSerializer(Annotated property) {
-    return isOurs(property)
-        ? new PropertyWriter(new Conversions(Conversions.TypeUse.PLAIN_RESULT).of(property.getType())) : null;
+    Conversion conversion = conversion(property, property.getType(), Conversions.TypeUse.PLAIN_RESULT);
+    if (conversion != null && property instanceof AnnotatedMember member && member.getDeclaringClass().isRecord()) {
+      conversion = readableOr(conversion, property);
+    }
+    return conversion == null ? null : new PropertyWriter(conversion);
+  }
+
+  /** A component is written as in a record without annotations: an interface then says which class it holds. */
+  private Conversion readableOr(Conversion onlyWritten, Annotated component) {
+    try {
+      return conversion(component, component.getType(), Conversions.TypeUse.ANY);
+    } catch (IllegalArgumentException neverRead) {
+      return onlyWritten;
+    }
   }
 
   @Override
   public Object findDeserializer(Annotated property) {
-    if (!isOurs(property)) {
-      return null;
-    }
     JavaType type = property instanceof AnnotatedMethod setter && setter.getParameterCount() == 1
         ? setter.getParameterType(0) : property.getType();
-    return new PropertyReader(type, new Conversions(Conversions.TypeUse.ANY).of(type));
+    Conversion conversion = conversion(property, type, Conversions.TypeUse.ANY);
+    return conversion == null ? null : new PropertyReader(type, conversion);
+  }
+
+  /** Null if the property is left to Jackson. */
+  private Conversion conversion(Annotated property, JavaType type, Conversions.TypeUse use) {
+    if (isOurs(property)) {
+      return new Conversions(use).of(type);
+    }
+    return formatsTimes && property instanceof AnnotatedMember && property.hasAnnotation(JsonFormat.class)
+        && type.getRawClass().getPackageName().equals("java.time")
+        ? FormattedTime.of(type.getRawClass(), property.getAnnotation(JsonFormat.class), new Conversions(use).of(type))
+        : null;
   }
 
   private static final class PropertyWriter extends JsonSerializer<Object> {
@@ -81,6 +108,13 @@ final class BeanProperties extends NopAnnotationIntrospector {
     @Override
     public void serialize(Object object, JsonGenerator out, SerializerProvider provider) throws IOException {
       out.writeEmbeddedObject(conversion.toValue(object));
+    }
+
+    /** The conversion names the class itself. */
+    @Override
+    public void serializeWithType(Object object, JsonGenerator out, SerializerProvider provider, TypeSerializer types)
+        throws IOException {
+      serialize(object, out, provider);
     }
   }
 
@@ -101,6 +135,12 @@ final class BeanProperties extends NopAnnotationIntrospector {
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("takes " + conversion.expects() + ", " + e.getMessage(), e);
       }
+    }
+
+    @Override
+    public Object deserializeWithType(JsonParser in, DeserializationContext context, TypeDeserializer types)
+        throws IOException {
+      return deserialize(in, context);
     }
 
     /** For a property that is null or missing. */

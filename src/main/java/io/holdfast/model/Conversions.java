@@ -119,9 +119,15 @@ final class Conversions {
       return EnumConversion.of(raw);
     }
     if (raw.isRecord()) {
-      return new RecordShape(type, this);
+      return record(type);
     }
     return SealedConversion.isOne(raw) ? new SealedConversion(type, this) : BeanConversion.of(type, this, use.reads);
+  }
+
+  /** The conversion of a record that is never null. */
+  Conversion record(JavaType type) {
+    RecordShape plain = new RecordShape(type, this);
+    return JacksonMarks.areOn(type.getRawClass()) ? new AnnotatedRecord(type, plain) : plain;
   }
 
   private Conversion key(JavaType type) {

@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeBindings;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.DictValue;
@@ -47,6 +48,8 @@ public final class OperationModel {
   private final Parameters parameters;
   private final Conversion result;
   private final boolean answersWithData;
+  private final boolean triesArguments;
+  private final boolean triesResult;
   private final LazyHandle handle;
   private final int waitParameter;
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
@@ -54,10 +57,11 @@ public final class OperationModel {
 
   /**
    * @param variables what the type variables of the method's class stand for
+   * @param isTried whether to refuse arguments and results that would not arrive as they are
    * @throws IllegalArgumentException when a parameter or the result can never be a value
    */
   OperationModel(String typeName, Method method, Conversions arguments, Conversions results, TypeBindings variables,
-      MethodHandles.Lookup lookup) throws IllegalAccessException {
+      MethodHandles.Lookup lookup, boolean isTried) throws IllegalAccessException {
     Operation declared = method.getAnnotation(Operation.class);
     this.method = method;
     name = Names.snakeCase(method.getName());
@@ -77,11 +81,18 @@ public final class OperationModel {
           + (declared != null ? "" : "; or leave the method out of those to expose"), e);
     }
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
+    triesArguments = isTried && !Arrays.stream(method.getGenericParameterTypes()).allMatch(t -> isPlain(t, variables));
+    triesResult = isTried && !isPlain(resultType(method), variables);
     int count = method.getParameterCount();
     waitParameter = IntStream.range(0, count).filter(i -> parameters().get(i).waits()).findFirst().orElse(-1);
     handle = new LazyHandle(lookup.unreflect(method), count, SPREAD);
     Method earlier = method.isAnnotationPresent(FormerArguments.class) ? null : former(method);
-    former = earlier == null ? null : new OperationModel(typeName, earlier, arguments, results, variables, lookup);
+    former = earlier == null ? null
+        : new OperationModel(typeName, earlier, arguments, results, variables, lookup, isTried);
+  }
+
+  private static boolean isPlain(Type type, TypeBindings variables) {
+    return RoundTrip.alwaysArrives(TypeFactory.defaultInstance().resolveMemberType(type, variables));
   }
 
   private static Method former(Method method) {
@@ -103,6 +114,8 @@ public final class OperationModel {
     parameters = new Parameters(typeName + "." + name, List.of());
     result = new Conversions(Conversions.TypeUse.ANY).of(Value.class, TypeBindings.emptyBindings());
     answersWithData = false;
+    triesArguments = false;
+    triesResult = false;
     waitParameter = -1;
     handle = null;
   }
@@ -228,6 +241,18 @@ public final class OperationModel {
     return object instanceof Value value ? value : result.toValue(object);
   }
 
+  /** @throws Failed if a caller in Java would get something else than this result */
+  public void requireResultArrives(Object object) {
+    try {
+      if (triesResult) {
+        RoundTrip.requireArrives(object, resultValue(object), result);
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      throw new Failed("TypeError", name + " gave a result that cannot be sent: " + e.getMessage()
+          + ". The operation had no effect");
+    }
+  }
+
   private Object convert(Value value) {
     try {
       return result.toJava(value);
@@ -260,7 +285,7 @@ public final class OperationModel {
   /**
    * Converts the arguments of a typed proxy's method to values.
    *
-   * @throws IllegalArgumentException when one has no value
+   * @throws IllegalArgumentException when one has no value, or would not arrive as it is
    */
   public Arguments arguments(Object[] objects) {
     if (objects == null || objects.length == 0) {
@@ -275,6 +300,9 @@ public final class OperationModel {
     Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {
       values[i] = models.get(i).conversion().toValue(objects[i]);
+      if (triesArguments) {
+        RoundTrip.requireArrives(objects[i], values[i], models.get(i).conversion());
+      }
     }
     return Arguments.positional(values);
   }

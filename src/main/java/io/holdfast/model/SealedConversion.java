@@ -7,6 +7,8 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
 final class SealedConversion implements Conversion {
   private static final StringValue TYPE = new StringValue("type");
 
-  private final Map<StringValue, RecordShape> byName = new LinkedHashMap<>();
+  private final Map<StringValue, Conversion> byName = new LinkedHashMap<>();
   private final Map<Class<?>, StringValue> names = new LinkedHashMap<>();
 
   SealedConversion(JavaType type, Conversions parts) {
@@ -45,9 +47,9 @@ final class SealedConversion implements Conversion {
         continue;
       }
       StringValue name = new StringValue(Names.snakeCase(permitted.getSimpleName()));
-      RecordShape record = new RecordShape(
-          TypeFactory.defaultInstance().constructSpecializedType(type, permitted), parts);
-      if (record.names().contains(TYPE.value()) || byName.put(name, record) != null) {
+      Conversion record = parts.record(TypeFactory.defaultInstance().constructSpecializedType(type, permitted));
+      if (Arrays.stream(permitted.getRecordComponents()).map(RecordComponent::getName).map(Names::snakeCase)
+          .anyMatch(TYPE.value()::equals) || byName.put(name, record) != null) {
         throw new IllegalArgumentException("the records of " + type.getRawClass().getName() + " are told apart by an "
             + "entry 'type' with their names: rename " + permitted.getSimpleName() + ", or its component 'type'");
       }
@@ -66,7 +68,7 @@ final class SealedConversion implements Conversion {
     boolean key = value instanceof TupleValue tuple && tuple.items().size() == 2;
     Value name = key ? ((TupleValue) value).items().get(0) : value instanceof DictValue dict ? dict.entries().get(TYPE)
         : null;
-    RecordShape record = name instanceof StringValue ? byName.get(name) : null;
+    Conversion record = name instanceof StringValue ? byName.get(name) : null;
     if (record == null) {
       throw Conversion.not(value);
     }
@@ -88,7 +90,11 @@ final class SealedConversion implements Conversion {
     StringValue name = names.get(object.getClass());
     Map<Value, Value> entries = new LinkedHashMap<>();
     entries.put(TYPE, name);
-    entries.putAll(((DictValue) byName.get(name).toValue(object)).entries());
+    if (!(byName.get(name).toValue(object) instanceof DictValue record) || record.entries().containsKey(TYPE)) {
+      throw new IllegalArgumentException("the annotations of " + object.getClass().getName() + " leave no room for "
+          + "the entry 'type' of its sealed interface; remove them, or mark the interface @JsonTypeInfo");
+    }
+    entries.putAll(record.entries());
     return new DictValue(entries);
   }
 }

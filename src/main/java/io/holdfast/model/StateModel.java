@@ -1,10 +1,15 @@
 package io.holdfast.model;
 
+import static java.util.stream.Collectors.toSet;
+
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.CopyCheck.Kind;
+import io.holdfast.model.CopyCheck.Loss;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -12,11 +17,14 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** How the state of an actor, or of a plain class with a {@link StateForm}, is stored and read back. Immutable. */
@@ -30,7 +38,8 @@ public final class StateModel {
   private final Class<?> type;
   private final long version;
   private final Class<?> recordClass;
-  private final RecordShape shape;
+  private final Conversion shape;
+  private final boolean showsChanges;
   private final boolean upgrades;
 
   private StateModel(Class<?> type, Class<?> record, long version) {
@@ -42,6 +51,7 @@ public final class StateModel {
     this.version = version;
     recordClass = record;
     shape = shapeOf(record);
+    showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
     upgrades = Arrays.stream(type.getMethods())
         .anyMatch(method -> isUpgrade(method) && method.getDeclaringClass() != StateForm.class);
   }
@@ -94,11 +104,17 @@ public final class StateModel {
     return state;
   }
 
-  private static RecordShape shapeOf(Class<?> state) {
+  private static Conversion shapeOf(Class<?> state) {
+    boolean isOneValue = JacksonMarks.isOneValue(state);
+    if (isOneValue && state.getRecordComponents().length > 1) {
+      throw new IllegalArgumentException("the state " + state.getName() + " has a @JsonValue, but a state is stored by "
+          + "its components; remove the annotation");
+    }
     try {
-      RecordShape shape = new RecordShape(TypeFactory.defaultInstance().constructType(state),
-          new Conversions(Conversions.TypeUse.ANY));
-      shape.components();
+      JavaType record = TypeFactory.defaultInstance().constructType(state);
+      Conversions parts = new Conversions(Conversions.TypeUse.ANY);
+      Conversion shape = isOneValue ? new RecordShape(record, parts) : parts.record(record); // a state is a dict
+      StoredKind.ofComponents(state);
       return shape;
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException("the record " + state.getName()
@@ -137,54 +153,145 @@ public final class StateModel {
 
   /** What each component of the state is written as, by its name: {@code integer}, {@code string or null} … */
   public Map<String, String> components() {
-    return shape.components();
+    return StoredKind.ofComponents(recordClass);
   }
 
   // ---------------------------------------------------------------- to the journal
 
-  /**
-   * A state as the journal gets it.
-   *
-   * @param json to compare states: 1 and 1.0 are equal values, but different states
-   */
-  public record Written(DictValue parts, byte[] json) {
+  /** A state as the journal gets it. One thread uses it at a time. */
+  public static final class Written {
+    private final DictValue parts;
+    private final byte[] json; // to compare states: 1 and 1.0 are equal values, but different states
+    private Object state;
+    private boolean isOfCall; // a call has left it. Otherwise it was there before, and must open whatever it lacks
+    private StateForm<Record> owner; // null unless it is of a plain class
+    private Set<Loss> standing = Set.of(); // no call has made these. They do no harm until the state is stored
+    private Set<Loss> excused = Set.of(); // these do no harm even then
+
+    private Written(Object state, DictValue parts) {
+      this.state = state;
+      this.parts = parts;
+      // nested as deep as in its fact, so that the limit on nesting is met here
+      json = ValueJson.toBytes(new ListValue(List.of(Value.list(parts))));
+    }
+
+    public DictValue parts() {
+      return parts;
+    }
+
+    /** The record to go on with. An Integer in an Object is a Long in it, as it will be after unloading. */
+    public Object state() {
+      return state;
+    }
+
     public boolean isSameAs(Written other) {
       return other != null && Arrays.equals(json, other.json);
     }
   }
 
   /**
-   * Converts a state.
+   * Converts a state that no call has changed: the first one, or one that was read.
    *
    * @param source gives the record; may run a user's code
    * @throws Failed if that throws, or the record is null or has no value
    */
   public Written write(Supplier<?> source) {
+    Written written = convert(source);
+    if (!showsChanges) {
+      try {
+        written.standing = CopyCheck.between(written.state, shape.toJava(written.parts)).losses();
+        written.excused = written.standing.stream().filter(loss -> loss.kind() == Kind.MARKED).collect(toSet());
+      } catch (RuntimeException | StackOverflowError unreadable) {
+        written.standing = null; // it can still be used, and requireStorable refuses it
+      }
+    }
+    return written;
+  }
+
+  /**
+   * Converts the state that a call of an actor has left.
+   *
+   * @param before the state that the call found
+   * @throws Failed as {@link #write(Supplier)}, and if the call has changed only what is not written
+   */
+  public Written write(Supplier<?> source, Written before) {
+    return after(before, convert(source));
+  }
+
+  /** As {@link #write(Supplier, Written)}, for a plain class. Its {@code restore()} may be tried once. */
+  @SuppressWarnings("unchecked") // the record is that of its state()
+  public Written writeOf(StateForm<?> instance, Written before) {
+    Written written = convert(instance::state);
+    written.owner = (StateForm<Record>) instance;
+    return after(before, written);
+  }
+
+  private Written convert(Supplier<?> source) {
     try {
       Object state = source.get();
       if (state == null) {
         throw new IllegalStateException("it is null");
+      } else if (shape.toValue(state) instanceof DictValue parts) {
+        return new Written(state, parts);
       }
-      DictValue parts = (DictValue) shape.toValue(state);
-      // nested as deep as in its fact, so that the limit on nesting is met here
-      return new Written(parts, ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
+      throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
     }
   }
 
-  /** @throws HoldfastException when the state is too large, or its record cannot be made of its parts again */
+  private Written after(Written before, Written written) {
+    written.isOfCall = true;
+    written.excused = before.excused;
+    if (written.isSameAs(before)) {
+      written.standing = before.standing;
+      if (written.standing != null && (!showsChanges || written.state != before.state)) {
+        requireComesBack(written, written.standing);
+      }
+    }
+    return written;
+  }
+
+  /** @throws HoldfastException when the state is too large, cannot be read, or would not come back as a call left it */
   public Written requireStorable(Written state) {
     if (state.json.length > MOST_BYTES) {
       throw new TooLarge("the state of " + type.getName() + " has " + state.json.length + " bytes as JSON, and the "
           + "limit is " + MOST_BYTES + "; keep less in one object, or use a dict or list for large data");
     }
+    requireComesBack(state, Set.of());
+    return state;
+  }
+
+  private void requireComesBack(Written written, Set<Loss> harmless) {
     try {
-      shape.toJava(state.parts);
+      Object copy = shape.toJava(written.parts);
+      if (!written.isOfCall) {
+        return;
+      }
+      CopyCheck check = CopyCheck.between(written.state, copy);
+      if (!check.losses().isEmpty()) {
+        List<Loss> made = check.losses().stream()
+            .filter(loss -> !harmless.contains(loss) && !written.excused.contains(loss)).toList();
+        if (!made.isEmpty() && !isMendedByRestore(written, copy, made)) {
+          throw new IllegalStateException(made.get(0).what());
+        }
+      } else if (check.widens()) {
+        written.state = copy;
+      }
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
     }
-    return state;
+  }
+
+  /** A plain class may put the items back into a collection of its own, which has the comparator. */
+  private static boolean isMendedByRestore(Written written, Object copy, List<Loss> losses) {
+    if (written.owner == null || !losses.stream().allMatch(loss -> loss.kind() == Kind.RULE
+        || loss.kind() == Kind.ORDER)) {
+      return false;
+    }
+    written.owner.restore((Record) copy);
+    written.excused = Stream.concat(written.excused.stream(), losses.stream()).collect(toSet());
+    return Collections.disjoint(CopyCheck.between(written.state, written.owner.state()).losses(), losses);
   }
 
   private Failed cannotBeKept(Throwable why) {

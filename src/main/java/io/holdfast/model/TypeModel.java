@@ -40,12 +40,14 @@ public final class TypeModel {
     this.doc = doc;
     this.python = python;
     declaration = type.getRawClass();
+    // A container such as a dict may hold values that only another language reads.
+    boolean isTried = declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
     Map<String, OperationModel> byName = new LinkedHashMap<>();
     try {
       MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(declaration, MethodHandles.lookup());
       for (Method method : methods) {
         OperationModel operation = new OperationModel(name, method, arguments, results,
-            type.findSuperType(method.getDeclaringClass()).getBindings(), lookup);
+            type.findSuperType(method.getDeclaringClass()).getBindings(), lookup, isTried);
         operation.formerly().forEach(former -> byOtherName.put(former, operation));
         if (byName.putIfAbsent(operation.name(), operation) != null) {
           throw new IllegalArgumentException(declaration.getName() + " declares " + method.getName()

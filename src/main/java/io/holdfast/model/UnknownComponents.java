@@ -25,8 +25,17 @@ final class UnknownComponents {
   private static final ClassValue<Map<Value, Type>> COMPONENTS = new ClassValue<>() {
     @Override
     protected Map<Value, Type> computeValue(Class<?> record) {
-      return Arrays.stream(record.getRecordComponents()).collect(Collectors.toMap(
+      Map<Value, Type> known = Arrays.stream(record.getRecordComponents()).collect(Collectors.toMap(
           component -> Value.of(Names.snakeCase(component.getName())), RecordComponent::getGenericType));
+      if (JacksonMarks.areOn(record)) {
+        Map<Value, Type> entries = ((AnnotatedRecord) new Conversions(Conversions.TypeUse.ANY)
+            .record(TYPES.constructType(record))).entries();
+        if (entries == null) {
+          return null;
+        }
+        known.putAll(entries);
+      }
+      return known;
     }
   };
 
@@ -60,6 +69,9 @@ final class UnknownComponents {
 
   private static Stream<Value> inRecord(DictValue stored, JavaType record) {
     Map<Value, Type> components = COMPONENTS.get(record.getRawClass());
+    if (components == null) { // its annotations may write any entries
+      return Stream.empty();
+    }
     return stored.entries().entrySet().stream().filter(part -> part.getValue() != NoneValue.NONE).flatMap(part -> {
       Type declared = components.get(part.getKey());
       return declared == null ? Stream.of(part.getKey())
