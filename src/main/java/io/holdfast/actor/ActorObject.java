@@ -56,6 +56,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private final ActorData data = new ActorData();
   private LoadedActor home;
   private volatile Actor<?> actor; // null until it is needed, and after a failure, whose code may still run
+  private InstanceFields fields; // of that instance
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
   private WorkerTurn inWorker; // null unless an operation runs there
@@ -121,10 +122,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       Actor<?> made = home.code().newInstance();
       made.belongTo(this);
       actor = made;
+      fields = new InstanceFields(made, home.code()::newInstance);
     }
     Loaded state = loaded == null ? load(form) : loaded;
     loaded = null;
     effects = new Effects(data, form, state, actor::initial);
+    fields.remember();
   }
 
   private Loaded load(StateModel form) {
@@ -169,6 +172,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private HoldfastException takeEffect(Effects wanted, OperationModel operation) {
     try {
       List<ActorFact> facts = wanted.facts();
+      if (!home.code().isInWorkers()) {
+        fields.requireUnchanged(operation.reads(), !facts.isEmpty() || outcome.result() != null);
+        operation.requireResultArrives(outcome.result());
+      }
       if (!facts.isEmpty()) {
         requireMayChange(operation);
         requireReceivable(operation);

@@ -173,7 +173,7 @@ final class Effects {
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty())) {
       facts.add(new Deleted());
     }
-    after = form == null ? null : form.write(this::state);
+    after = form == null ? null : form.write(this::state, before);
     if (after != null && (!after.isSameAs(before) || isSet && (isDeleted || data.state() == null))) {
       toStore = new StateSet(form.version(), form.requireStorable(after).parts());
     }
@@ -204,7 +204,7 @@ final class Effects {
 
   /** The state after {@link #facts}. */
   Loaded loaded() {
-    return new Loaded(state, after);
+    return new Loaded(after == null ? null : after.state(), after);
   }
 
   /**

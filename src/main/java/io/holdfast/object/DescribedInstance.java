@@ -170,7 +170,7 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
 
   private Look look() {
     try {
-      Written state = read();
+      Written state = form.writeOf((StateForm<?>) instance, known);
       if (state.isSameAs(known) && !isConverted) {
         return new Look(null, null);
       }

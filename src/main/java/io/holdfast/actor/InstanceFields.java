@@ -1,0 +1,148 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.ObjectContents;
+import io.holdfast.object.Failures;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds a change that an operation has left in a field of its {@link Actor}, where unloading would lose it. It watches
+ * fields that hold data and are not transient. Most classes have none, and then it costs nothing.
+ */
+final class InstanceFields {
+  private static final Logger log = LoggerFactory.getLogger(InstanceFields.class);
+  /** Of a larger collection only the size and this many items are compared, so that a table slows no call. */
+  private static final int ITEMS = 16;
+  private static final ClassValue<OfClass> OF_CLASS = new ClassValue<>() {
+    @Override
+    protected OfClass computeValue(Class<?> type) {
+      List<Field> fields = new ArrayList<>();
+      for (Class<?> each = type; each != Actor.class; each = each.getSuperclass()) {
+        Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::isWatched).forEach(fields::add);
+      }
+      return new OfClass(List.copyOf(fields), ConcurrentHashMap.newKeySet());
+    }
+  };
+
+  private final Actor<?> actor;
+  private final Supplier<Actor<?>> factory;
+  private List<Field> watched;
+  private List<Seen> before = List.of();
+
+  private record OfClass(List<Field> fields, Set<Field> logged) {
+  }
+
+  private record Seen(Field field, Object value, int size, int sample) {
+    boolean isLike(Seen other) {
+      return sample == other.sample && (value == null) == (other.value == null);
+    }
+  }
+
+  InstanceFields(Actor<?> actor, Supplier<Actor<?>> factory) {
+    this.actor = actor;
+    this.factory = factory;
+    watched = OF_CLASS.get(actor.getClass()).fields();
+  }
+
+  private static boolean isWatched(Field field) {
+    Class<?> type = field.getType();
+    int modifiers = field.getModifiers();
+    boolean isReplaced = !Modifier.isFinal(modifiers)
+        && (ObjectContents.isScalar(type) || type.isRecord() || type == Optional.class);
+    boolean changesInPlace = type.isArray() || Collection.class.isAssignableFrom(type)
+        || Map.class.isAssignableFrom(type) || type.getPackageName().equals("java.util.concurrent.atomic");
+    return (isReplaced || changesInPlace) && !Modifier.isStatic(modifiers) && !Modifier.isTransient(modifiers)
+        && !field.isSynthetic() && field.trySetAccessible();
+  }
+
+  /** Call this before an operation runs. */
+  void remember() {
+    before = watched.isEmpty() ? List.of() : watched.stream().map(field -> see(field, actor)).toList();
+  }
+
+  /**
+   * Call this when the operation has succeeded.
+   *
+   * @param reads whether it is marked so
+   * @param didMore whether it has a result or facts. Otherwise the change of the field was its whole purpose
+   * @throws Failed if it has changed a field that is neither shared with other instances nor like a cache
+   */
+  void requireUnchanged(boolean reads, boolean didMore) {
+    if (before.isEmpty()) {
+      return;
+    }
+    List<Field> changed = new ArrayList<>(0);
+    boolean fills = false;
+    Actor<?> next = null;
+    for (Seen was : before) {
+      Seen is = see(was.field(), actor);
+      if (is.isLike(was)) {
+        continue;
+      }
+      next = next == null ? nextInstance() : next;
+      Seen fresh = see(was.field(), next);
+      if (fresh.value() == is.value() || fresh.isLike(is)) {
+        forget(was.field()); // the factory gives it to every instance
+      } else {
+        changed.add(was.field());
+        fills |= was.value() == null || is.value() instanceof Map && is.size() > was.size();
+      }
+    }
+    if (!changed.isEmpty() && !reads && !(fills && didMore)) {
+      throw new Failed("TypeError", "the operation has changed the field " + name(changed.get(0)) + ", which is lost "
+          + "when the actor is unloaded, so it had no effect; keep that in the state, or mark a cache transient");
+    }
+    changed.forEach(this::takeForCache);
+  }
+
+  private Actor<?> nextInstance() {
+    try {
+      return factory.get();
+    } catch (RuntimeException | Error e) {
+      throw Failures.of(e);
+    }
+  }
+
+  /** A program with a cache is right, and nothing tells a cache from a slip for sure. So this only warns. */
+  private void takeForCache(Field field) {
+    forget(field);
+    if (OF_CLASS.get(actor.getClass()).logged().add(field)) {
+      log.warn("An operation has changed the field {}, which is lost when the actor is unloaded. Keep that in the "
+          + "state, or mark the field transient if it is a cache", name(field));
+    }
+  }
+
+  private void forget(Field field) {
+    watched = watched.stream().filter(other -> other != field).toList();
+  }
+
+  private static String name(Field field) {
+    return field.getDeclaringClass().getName() + "." + field.getName();
+  }
+
+  private static Seen see(Field field, Actor<?> owner) {
+    Object value = null;
+    try {
+      value = field.get(owner);
+      if ((value instanceof Map || value instanceof Collection) && value.getClass().getClassLoader() != null) {
+        return new Seen(field, value, 0, 0); // a library's class may ask another machine for its items
+      }
+      return new Seen(field, value, value instanceof Map<?, ?> map ? map.size() : 0,
+          ObjectContents.sample(value, ITEMS));
+    } catch (IllegalAccessException | RuntimeException changedMeanwhile) { // by another thread that shares it
+      return new Seen(field, value, 0, 0);
+    }
+  }
+}
