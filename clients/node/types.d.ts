@@ -801,10 +801,10 @@ export interface SharedPool<V = any> extends SharedObject {
    * nothing. With 'waits', it waits while no worker offers the type.
    */
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
-      Integer }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted:
-      boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null;
-      op: string; args: any })[]; cancelled: string[]; to_actors: boolean[] } | null; messages: ({ object: string; op:
-      string; args: any })[]; lacks: string | null }>;
+      Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null }, args?: readonly V[], named?: object,
+      waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders:
+      ({ name: string; at_ms: number; every_ms: number | null; op: string; args: any })[]; cancelled: string[];
+      to_actors: boolean[] } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -819,6 +819,12 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   actorSends(worker: string, task: Integer, messages: readonly ({ object: string; op: string; args: unknown })[]):
       Promise<void>;
+
+  /**
+   * For hosts: waits until no worker runs the latest method of an actor, also one that nobody waits for any more.
+   * Returns null then; the name of the worker if the wait ends first.
+   */
+  actorWorker(type: string, key: string, wait?: number | null): Promise<string | null>;
 
   /**
    * Attaches a worker, until the session of this call ends. The worker chooses its id, a secret of 16 to 255
@@ -869,9 +875,11 @@ export interface SharedPool<V = any> extends SharedObject {
 
   /**
    * Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-   * pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached.
+   * pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with ObjectGone if the
+   * worker is not attached.
    */
-  offerActor(type: string, worker: string, described: { doc: string; methods: object }): Promise<void>;
+  offerActor(type: string, worker: string, described: { doc: string; methods: object }, rules?: { handles_refusals:
+      boolean; time_limit_ms: Integer | null } | null): Promise<void>;
 
   /** Returns what the attached workers offer, and what each of them does now. */
   offered(): Promise<{ functions: string[]; classes: any; workers: ({ number: number; name: string; code: boolean;
@@ -900,8 +908,8 @@ export interface SharedPool<V = any> extends SharedObject {
       number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
       object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
       number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
-      number }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
-      })[]>;
+      number; waits_for_code?: boolean | null; time_limit_ms?: number | null }; args: V[]; named: any } | { type:
+      'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
@@ -1662,6 +1670,12 @@ export interface SharedValue<V = any> extends SharedObject {
 /** The host or cluster itself: create, find and list objects, and read their metrics. */
 export interface Host {
   /**
+   * Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on.
+   * Returns the name of the operation; null if there is none.
+   */
+  abortOperation(actor: string): Promise<string | null>;
+
+  /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.
    * Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' uses both.
    */
@@ -1731,11 +1745,28 @@ export interface Host {
       kept_tags_total: number } | null }>;
 
   /**
+   * Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have
+   * failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how many
+   * were removed.
+   */
+  discardMessages(actor: string, id?: string, waiting?: boolean): Promise<number>;
+
+  /**
    * Ends the session of a client, given its id from 'clients' or 'who'. Releases everything it holds, also locks
    * with owned=false that it acquired last, and ends its waiting calls. The client is disconnected and told why.
    * Fails with BadArguments if there is no such client.
    */
   endSession(client: string): Promise<{ client: string; name: string; freed: string[]; waits: number }>;
+
+  /**
+   * Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most
+   * 'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may be short or even
+   * empty although 'next' says that more follow. Like the next three operations, a user needs the permission for
+   * it on the actor's name.
+   */
+  failedMessages(prefix?: string, after?: string, limit?: Integer): Promise<{ messages: ({ actor: string; id:
+      string; waits: boolean; reminder: string | null; call: { object: string; op: string; args: any }; ago_ms: number;
+      times: number; error: string; stack: string })[]; next: string | null }>;
 
   /**
    * Lists named objects, sorted by name: at most 'limit' (1 to 1000) whose names start with 'prefix' and come
@@ -1767,8 +1798,9 @@ export interface Host {
       string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
       used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk:
       number; waiting: number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms:
-      number; text: string } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what:
-      string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
+      number; text: string } | null; kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits:
+      number })[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
+      number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
@@ -1782,6 +1814,12 @@ export interface Host {
    * settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong.
    */
   reload(): Promise<string[]>;
+
+  /**
+   * Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without 'id',
+   * does so with all of that actor. Returns how many there were.
+   */
+  retryMessages(actor: string, id?: string): Promise<number>;
 
   /**
    * Returns the metrics of this node since its start: for each operation of each type the calls, failures, waiting

@@ -46,7 +46,7 @@ import java.util.function.Function;
  *
  * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON
  */
-public abstract class Actor<S extends Record> {
+public abstract class Actor<S extends Record> implements Cloneable {
   private ActorObject object; // null until the host has made the instance
 
   /** For subclasses. The other methods of this class cannot be used in a constructor. */
@@ -72,7 +72,8 @@ public abstract class Actor<S extends Record> {
    * A message of this actor was refused by its target, or the operation of a reminder has failed. It is not tried
    * again. This method may change the state and send, as an operation does.
    *
-   * <p>By default it throws the error. Then the host logs it, and {@code holdfast top} shows it.
+   * <p>If it throws, the message is kept as failed, and {@code holdfast failed} lists it. So it is if you do not
+   * override this. Then a reminder has five attempts first, and a message waits for an object that does not exist.
    */
   protected void refused(ObjectCall call, HoldfastException error) {
     throw error;
@@ -193,6 +194,15 @@ public abstract class Actor<S extends Record> {
           + "not in the constructor; in a test, make the actor with ActorKit.of");
     }
     return object;
+  }
+
+  /** With the same fields, whatever a subclass does in its own {@code clone}. */
+  final Actor<?> shallowCopy() {
+    try {
+      return (Actor<?>) super.clone();
+    } catch (CloneNotSupportedException e) {
+      throw new IllegalStateException("every actor is Cloneable", e);
+    }
   }
 
   final void belongTo(ActorObject owner) {

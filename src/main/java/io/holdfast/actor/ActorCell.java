@@ -5,6 +5,7 @@ import io.holdfast.actor.ActorTotals.Share;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import java.util.List;
+import java.util.Map;
 
 /**
  * All that the heap has of an idle actor: its name, and its facts as a snapshot would have them. So it has no context,
@@ -23,8 +24,8 @@ final class ActorCell {
   boolean isRemoved;
   /** When the shard looks at it next, on the wall clock. */
   long dueMs = ActorData.NEVER;
-  /** How often in a row its reminders could not run. */
-  byte delays;
+  /** Its reminders that are due and are tried again, by name. Replaced, never changed. */
+  Map<String, ReminderCall.Retry> retries = Map.of();
   /** As the file was given it last; null if it never was. */
   IdleActor.Keys onDisk;
   /** Its bytes in the file, from its arrival until it is idle again; else null. */

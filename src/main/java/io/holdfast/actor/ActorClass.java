@@ -2,25 +2,41 @@ package io.holdfast.actor;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.HostedClass;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A user's class of actors: its operations, the form of its state, and how to make an instance. Immutable. */
 final class ActorClass {
+  private static final ClassValue<Boolean> OVERRIDES_REFUSED = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return type != Actor.class && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
+          .anyMatch(method -> method.getName().equals("refused")
+              && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class))));
+    }
+  };
+
   private final ObjectType type;
+  private volatile boolean madeHandler; // a factory may make a subclass
   private final StateModel state; // this and the factory: null if the code is in workers
   private final Supplier<? extends Actor<?>> factory;
+  private final ActorRules rules;
 
   /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
   ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory) {
@@ -40,10 +56,18 @@ final class ActorClass {
     }
     type = ActorObject.STORED.withModel(model);
     state = StateModel.ofActor(implementation, recordOf(implementation));
+    TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
+    if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
+      throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
+          + "raise it, or remove it for no limit");
+    }
+    rules = new ActorRules(OVERRIDES_REFUSED.get(implementation),
+        Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())));
   }
 
   /** A class whose code is in workers. @throws HoldfastException if it breaks a rule */
-  ActorClass(String name, HostedClass described) {
+  ActorClass(String name, HostedClass described, ActorRules rules) {
+    this.rules = rules;
     described.requireFitForActors(name);
     List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
         OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
@@ -100,9 +124,23 @@ final class ActorClass {
     return state;
   }
 
+  /** Whether it has a {@code refused} of its own. */
+  boolean handlesRefusals() {
+    return rules.handlesRefusals() || madeHandler;
+  }
+
+  /** Empty for no limit. */
+  Optional<Long> timeLimitMs() {
+    return rules.timeLimitMs();
+  }
+
   /** Throws what the factory throws. */
   Actor<?> newInstance() {
-    return Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
+    Actor<?> made = Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
+    if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
+      madeHandler = true;
+    }
+    return made;
   }
 
   @Override

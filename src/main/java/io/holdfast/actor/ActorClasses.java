@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.TypeModel;
+import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -60,7 +61,9 @@ public final class ActorClasses implements Shareable {
     types.entries().entrySet().stream().limit(most).map(Map.Entry::copyOf).forEach(each -> {
       try { // another instance would have all its actors loaded anew
         now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : new ActorClass(
-            JavaValues.toJava(each.getKey(), String.class), JavaValues.toJava(each.getValue(), HostedClass.class)));
+            JavaValues.toJava(each.getKey(), String.class), JavaValues.toJava(each.getValue(), HostedClass.class),
+            each.getValue() instanceof DictValue offer && offer.get(ActorRules.KEY) instanceof DictValue rules
+                ? JavaValues.toJava(rules, ActorRules.class) : ActorRules.UNKNOWN));
       } catch (RuntimeException e) {
         ignored.accept(each.getKey(), e.getMessage());
       }

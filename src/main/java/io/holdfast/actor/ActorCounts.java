@@ -2,8 +2,10 @@ package io.holdfast.actor;
 
 import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +24,7 @@ final class ActorCounts {
   private volatile long latestVersion;
   private String latestVersionAt; // this and the rest: guarded by this
   private long failed;
+  private long kept;
   private long failedMs;
   private String failure;
   private long delayedSinceMs;
@@ -54,6 +57,12 @@ final class ActorCounts {
     failure = what;
   }
 
+  /** The actors keep so many more failed messages. Once an operator has dealt with all, the latest is no news. */
+  synchronized void keeps(long more) {
+    kept += more;
+    failure = kept == 0 ? null : failure;
+  }
+
   /** A reminder could not run. */
   synchronized void delayed(long nowMs, long lateMs, String what) {
     delayedSinceMs = nowMs - lateMs;
@@ -67,11 +76,11 @@ final class ActorCounts {
   }
 
   /** @param message the one that has waited longest; null if none waits */
-  synchronized ActorUse use(long nowMs, Event message) {
+  synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls) {
     Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
         : new Event(nowMs - delayedSinceMs, delay);
     return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
-        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)));
+        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls);
   }
 }

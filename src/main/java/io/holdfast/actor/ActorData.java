@@ -1,6 +1,8 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
+import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the facts of one actor add up to: its state, its reminders and its outbox. */
+/** What the facts of one actor add up to: its state, its reminders, its outbox and its failed messages. */
 final class ActorData {
   /** The time of a reminder that is not there. */
   static final long NEVER = Long.MAX_VALUE;
@@ -20,9 +22,11 @@ final class ActorData {
   private StateSet state; // null if none is stored
   private final Map<String, ReminderSet> reminders = new TreeMap<>();
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
+  private final Map<Long, MessageFailed> failed = new TreeMap<>();
   private long stateBytes;
   private long reminderBytes;
   private long outboxBytes;
+  private long failedBytes;
 
   /**
    * What the host needs to know of an actor that is not loaded.
@@ -31,9 +35,10 @@ final class ActorData {
    * @param version of its state; 0 if it has none
    * @param reminderMs when its next reminder comes
    * @param earliestMs the latest {@link ReminderSet#earliestMs}
+   * @param failed how many failed messages it keeps
    */
-  record Summary(long bytes, long version, long reminderMs, long earliestMs) {
-    static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE);
+  record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed) {
+    static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0);
 
     /** When a reminder is due: at once if its time comes from a clock that was ahead. */
     long dueMs(long wallMs) {
@@ -59,6 +64,10 @@ final class ActorData {
       reminderBytes += weigh(set) - weigh(reminders.put(set.name(), set));
     } else if (fact instanceof ReminderEnded ended) {
       reminderBytes -= weigh(reminders.remove(ended.name()));
+    } else if (fact instanceof MessageFailed failure) {
+      failedBytes += weigh(failure) - weigh(failed.put(failure.number(), failure));
+    } else if (fact instanceof FailureEnded ended) {
+      failedBytes -= weigh(failed.remove(ended.number()));
     } else { // deleted
       state = null;
       stateBytes = 0;
@@ -69,7 +78,7 @@ final class ActorData {
 
   Stream<ActorFact> snapshot() {
     return Stream.concat(Stream.ofNullable(state),
-        Stream.concat(reminders.values().stream(), outbox.values().stream()));
+        Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()));
   }
 
   /** @param otherBytes of the facts that every object can have */
@@ -80,8 +89,8 @@ final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes + otherBytes, state == null ? 0 : state.version(),
-        reminderMs, earliestMs);
+    return new Summary(stateBytes + reminderBytes + outboxBytes + failedBytes + otherBytes,
+        state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
   }
 
   /** Null if none is stored. */
@@ -109,5 +118,14 @@ final class ActorData {
 
   long outboxBytes() {
     return outboxBytes;
+  }
+
+  /** By number. Not to be changed. */
+  Collection<MessageFailed> failed() {
+    return failed.values();
+  }
+
+  long failedBytes() {
+    return failedBytes;
   }
 }

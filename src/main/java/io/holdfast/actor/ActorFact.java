@@ -11,6 +11,8 @@ import java.util.Optional;
 sealed interface ActorFact {
   /** The first protocol of the log that has actors. */
   int PROTOCOL = 3;
+  /** The first one that keeps failed messages. */
+  int PROTOCOL_OF_FAILURES = 4;
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
@@ -47,7 +49,28 @@ sealed interface ActorFact {
   record ReminderEnded(String name) implements ActorFact {
   }
 
-  /** The state and the reminders are gone. The messages stay. */
+  /**
+   * A message or a reminder has failed, and its actor has not handled that. Replaces the fact with the same number.
+   *
+   * @param object this and the next two are no {@link ObjectCall}, in which a reminder's arguments would nest deeper
+   * @param reminder its name; empty for a message
+   * @param atMs when it failed last, in milliseconds since 1970
+   * @param times more than 1 only for a reminder that repeats
+   */
+  @SinceProtocol(PROTOCOL_OF_FAILURES)
+  record MessageFailed(long number, String object, String op, Value args, boolean toActor, Optional<String> reminder,
+      long atMs, long times, String error, String stack) implements ActorFact {
+    ObjectCall call() {
+      return new ObjectCall(object, op, args);
+    }
+  }
+
+  /** An operator has discarded the failed message, or has it sent again. */
+  @SinceProtocol(PROTOCOL_OF_FAILURES)
+  record FailureEnded(long number) implements ActorFact {
+  }
+
+  /** The state and the reminders are gone. The messages stay, also the failed ones. */
   @SinceProtocol(PROTOCOL)
   record Deleted() implements ActorFact {
   }

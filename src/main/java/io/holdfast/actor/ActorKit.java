@@ -14,8 +14,12 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypedProxies;
+import io.holdfast.object.Failures;
 import io.holdfast.object.ManualLoop;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.MessagePage;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -139,6 +143,28 @@ public final class ActorKit<T> {
     return this;
   }
 
+  /** Sends the {@link #failed} message again, or tries it now if it waits, as {@code holdfast failed --retry} does. */
+  public ActorKit<T> retry(FailedMessage message) {
+    return done(new ActorRepair(table).retry(message.actor(), message.id()));
+  }
+
+  /** Removes the {@link #failed} message, as {@code holdfast failed --discard} does. */
+  public ActorKit<T> discard(FailedMessage message) {
+    return done(new ActorRepair(table).discard(message.actor(), message.id(), false));
+  }
+
+  /** Ends the operation that the actor has run for a second or more, as {@code holdfast abort} does. */
+  public ActorKit<T> abort() {
+    return done(new ActorRepair(table).abort(name));
+  }
+
+  private ActorKit<T> done(Future<?> repair) {
+    if (repair.failed()) {
+      throw Failures.of(repair.cause());
+    }
+    return this;
+  }
+
   /** As {@link ManualLoop#moveWall}. */
   ActorKit<T> moveClock(Duration by) {
     loop.moveWall(by);
@@ -200,6 +226,17 @@ public final class ActorKit<T> {
   /** What {@code holdfast top} would show of the actor's type: messages that wait, and those that have failed. */
   public ActorUse use() {
     return table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
+  }
+
+  /** What {@code holdfast failed} would list: the messages and reminders of all actors that have failed, or wait. */
+  public List<FailedMessage> failed() {
+    List<FailedMessage> all = new ArrayList<>();
+    for (Optional<String> after = Optional.of(""); after.isPresent();) {
+      MessagePage page = new ActorRepair(table).list("", after.get(), Integer.MAX_VALUE).result();
+      all.addAll(page.messages());
+      after = page.next();
+    }
+    return all;
   }
 
   private ActorData data() {

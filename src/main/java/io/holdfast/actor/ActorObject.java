@@ -1,6 +1,8 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
+import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
@@ -22,9 +24,11 @@ import io.holdfast.model.StateModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
+import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +37,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An actor as a shared object. It runs an operation of the user's {@link Actor}, and if that succeeds, commits its
@@ -43,11 +45,11 @@ import org.slf4j.LoggerFactory;
 final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** The type under which the journal has all actors. Their own types are in their names. */
   static final ObjectType STORED = ObjectType.of(ActorObject.class);
-  private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
   private static final long LONGEST_ASK_MS = 30_000;
   /** About what the fencing token of a lock takes. */
   private static final int GUARD_BYTES = 64;
   private static final int LONGEST_ERROR = 500;
+  private static final Optional<String> DISCARDED = Optional.of("an operator has discarded it");
   /** A message may send beyond a full outbox. Otherwise two full outboxes could wait for each other for ever. */
   private static final int OUTBOXES_FOR_MESSAGES = 2;
   /** A handler of a refusal may send beyond that. Otherwise the refused message could never leave the outbox. */
@@ -55,11 +57,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   private final ActorData data = new ActorData();
   private LoadedActor home;
-  private volatile Actor<?> actor; // null until it is needed, and after a failure, whose code may still run
-  private InstanceFields fields; // of that instance
+  private final Instances instances = new Instances();
   private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
-  private WorkerTurn inWorker; // null unless an operation runs there
+  private RunningOperation awaited; // null unless the Future of an operation is
   private boolean handlesRefusal;
   private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
@@ -89,48 +90,68 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       attempt.foundOperation();
     }
     isTriedAgain = due != null || runsMessage();
-    begin();
+    boolean waitsForCode = due != null || runsMessage() && running().caller().holder().equals(MessageRelay.TO_ACTOR);
+    Actor<?> actor = begin();
+    RunningOperation now = new RunningOperation(home, running());
+    StallWatch stalls = home.cell.shard.stalls();
+    stalls.onLoop = now;
     try {
       if (due != null) {
         effects.came(due, wallMs());
       }
       if (home.code().isInWorkers()) {
-        inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin());
-        outcome = inWorker.run();
-        return outcome;
+        now.inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin(), waitsForCode);
+        outcome = now.inWorker.run();
+      } else {
+        outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
+            () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future");
       }
-      outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
-          () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future");
     } catch (Throwable failure) {
-      outcome = Future.failedFuture(failure);
+      outcome = Future.failedFuture(waitsForCode ? orUnreadable(failure, operation, arguments) : failure);
+    } finally {
+      stalls.onLoop = null;
+    }
+    if (!outcome.isComplete()) {
+      awaited = now;
+      outcome = now.await(outcome);
     }
     return outcome;
+  }
+
+  /** Some version of the class has written these arguments, so the one that can read them may be deployed again. */
+  private Throwable orUnreadable(Throwable failure, OperationModel operation, Arguments arguments) {
+    try {
+      operation.check(arguments);
+      return failure;
+    } catch (RuntimeException unfit) {
+      return new Unavailable(running() + " waits for a class that can read its arguments (" + unfit.getMessage()
+          + "); deploy one, or discard it with 'holdfast failed'");
+    }
   }
 
   private boolean runsMessage() {
     return running() != null && Caller.isOfMessages(running().caller().session());
   }
 
-  /** @throws HoldfastException if the class cannot be made, or cannot take the state */
-  private void begin() {
+  /**
+   * @return null if the code is in workers
+   * @throws HoldfastException if the class cannot be made, or cannot take the state
+   */
+  private Actor<?> begin() {
     if (home.code().isInWorkers()) {
       effects = new Effects(data);
-      return;
+      return null;
     }
     StateModel form = home.code().state();
-    if (actor == null) {
-      Actor<?> made = home.code().newInstance();
-      made.belongTo(this);
-      actor = made;
-      fields = new InstanceFields(made, home.code()::newInstance);
-    }
-    Loaded state = loaded == null ? load(form) : loaded;
+    Actor<?> actor = instances.next(home.code(), this);
+    Loaded state = loaded == null ? load(form, actor) : loaded;
     loaded = null;
     effects = new Effects(data, form, state, actor::initial);
-    fields.remember();
+    instances.fields().remember(actor);
+    return actor;
   }
 
-  private Loaded load(StateModel form) {
+  private Loaded load(StateModel form, Actor<?> actor) {
     StateSet stored = data.state();
     Object[] state = new Object[1];
     if (stored == null) {
@@ -150,22 +171,35 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   protected HoldfastException ran(OperationModel operation) {
     Effects wanted = effects;
     effects = null;
-    inWorker = null;
+    boolean wasAwaited = awaited != null;
+    stopAwaiting();
     if (outcome == null) {
       return null;
     }
     HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause()) : takeEffect(wanted, operation);
     outcome = null;
+    if (wasAwaited) { // a callback that it has left behind may still change a list of that record
+      loaded = null;
+    }
     if (failure != null) {
-      actor = null;
+      instances.forget();
     }
     if (failure != null && !(failure instanceof Unavailable) && running() instanceof ReminderCall reminder) {
-      ReminderSet due = reminder.due();
-      ReminderSet next = Effects.next(due, wallMs());
-      handle(new ObjectCall(home.name(), due.op(), due.args()), failure,
-          next == null ? new ReminderEnded(due.name()) : next);
+      reminderFailed(reminder, failure);
     }
     return failure;
+  }
+
+  private void stopAwaiting() {
+    if (awaited != null) {
+      awaited.end();
+      awaited = null;
+    }
+  }
+
+  /** Null unless the Future of an operation is awaited. */
+  RunningOperation awaited() {
+    return awaited;
   }
 
   /** @return why nothing was committed; null if all was */
@@ -173,7 +207,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     try {
       List<ActorFact> facts = wanted.facts();
       if (!home.code().isInWorkers()) {
-        fields.requireUnchanged(operation.reads(), !facts.isEmpty() || outcome.result() != null);
+        instances.fields().requireUnchanged(operation.reads(), !facts.isEmpty() || outcome.result() != null);
         operation.requireResultArrives(outcome.result());
       }
       if (!facts.isEmpty()) {
@@ -181,9 +215,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireReceivable(operation);
         requireReadable(facts.get(0));
         if (operation.name().equals(WorkerTurn.REFUSED)) {
-          wanted.requireRoomInOutbox(home.name(), OUTBOXES_FOR_REFUSALS);
+          requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
         } else {
-          wanted.requireRoomInOutbox(home.name(), runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
+          requireRoom(wanted, runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
           home.requireRoom(() -> wanted.grows(facts));
         }
         commitAll(facts);
@@ -192,6 +226,15 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       return null;
     } catch (HoldfastException refused) {
       return refused;
+    }
+  }
+
+  /** @param outboxes how many it may fill */
+  private void requireRoom(Effects wanted, int outboxes) {
+    wanted.requireRoomForFailures(home.name());
+    if (!wanted.hasRoomInOutbox(home.name(), outboxes)) {
+      throw FullOutbox.error(home.name(), data.outbox().iterator().next().call().object(),
+          home.cell.shard.table().relay(), runsMessage() ? running() : null);
     }
   }
 
@@ -233,63 +276,135 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
    * A target has answered a message. Call this in a turn.
    *
    * @param refusal null if the target has taken it
-   * @return false if the class cannot be told of the refusal now. Then the message stays, to be delivered again
+   * @return false if the refusal can be neither handled nor kept now. Then the message stays
    */
   boolean delivered(MessageSent message, HoldfastException refusal) {
     if (refusal == null) {
       commitAll(List.of(new MessageDelivered(message.number(), Optional.empty())));
       return true;
     }
-    return home.code() != null
-        && handle(message.call(), refusal, new MessageDelivered(message.number(), Optional.of(shown(refusal))));
+    ActorFact end = new MessageDelivered(message.number(), Optional.of(shown(refusal)));
+    Refusal unhandled;
+    if (home.code() == null) {
+      return false;
+    } else if (message.call().op().equals(WorkerTurn.REFUSED)) {
+      unhandled = Refusal.inNotice(message.call(), refusal);
+    } else {
+      Actor<?> actor;
+      try {
+        actor = begin();
+      } catch (Throwable cannotRun) {
+        return false;
+      }
+      unhandled = tell(actor, Refusal.of(message, refusal), refusal, List.of(end));
+    }
+    if (unhandled != null && keepsFailures()) {
+      commitAll(List.of(end));
+      keep(unhandled, message.number(), true);
+    }
+    return unhandled == null || keepsFailures();
   }
 
-  /** Lets the class handle a refusal. @param end is committed with what it does, and also if it fails */
-  private boolean handle(ObjectCall call, HoldfastException refusal, ActorFact end) {
-    if (call.op().equals(WorkerTurn.REFUSED)) {
-      commitAll(List.of(end));
-      reportUnhandled("'" + home.name() + "' " + WorkerTurn.unhandled(call, refusal));
-      return true;
-    } else if (home.code().isInWorkers()) {
-      commitAll(List.of(end, WorkerTurn.refusal(home.name(), call, refusal)));
-      return true;
+  private void reminderFailed(ReminderCall call, HoldfastException failure) {
+    ReminderSet due = call.due();
+    Refusal refusal = Refusal.of(home.name(), due, failure);
+    call.threw();
+    if (!home.code().handlesRefusals() && call.mayBeTriedAgainAfter(failure, wallMs())) {
+      home.warn(due.op(), refusal.sentence(home.name()) + ". The reminder is tried again", refusal.stack());
+      return;
     }
+    Actor<?> actor;
     try {
-      begin();
+      actor = begin();
     } catch (Throwable cannotRun) {
-      return false;
+      return;
     }
-    commitAll(List.of(end));
+    ReminderSet next = Effects.next(due, wallMs());
+    commitAll(List.of(next == null ? new ReminderEnded(due.name()) : next));
+    Refusal unhandled = tell(actor, refusal, failure, List.of());
+    if (unhandled != null && keepsFailures()) {
+      keep(unhandled, newToken(), !call.hasFailedBefore());
+    } else if (unhandled != null) {
+      if (next == null) {
+        long againMs = wallMs() + ActorShard.LONGEST_RETRY_MS;
+        commitAll(List.of(new ReminderSet(due.name(), againMs, 0, due.op(), due.args())));
+      }
+      home.failed(unhandled.sentence(home.name()));
+      home.warn(due.op(), unhandled.sentence(home.name()) + ". The reminder comes again: it cannot be kept as failed "
+          + "while a host has version 0.3", unhandled.stack());
+    }
+  }
+
+  /**
+   * Lets the class handle a refusal, after {@link #begin}.
+   *
+   * @param first are committed before what it does
+   * @return what it has not handled; null if it has, or if a worker is going to be told
+   */
+  private Refusal tell(Actor<?> actor, Refusal refusal, HoldfastException error, List<ActorFact> first) {
     Effects wanted = effects;
     handlesRefusal = true;
     try {
-      actor.refused(call, refusal);
-      List<ActorFact> facts = wanted.facts();
-      if (!facts.isEmpty()) {
-        wanted.requireRoomInOutbox(home.name(), OUTBOXES_FOR_REFUSALS);
-        commitAll(facts); // beyond a quota, too: it makes up for what was accepted before
+      if (!home.code().handlesRefusals()) {
+        return refusal;
       }
+      List<ActorFact> facts = new ArrayList<>(first);
+      try {
+        if (actor == null) {
+          facts.add(refusal.notice(home.name(), error));
+        } else {
+          actor.refused(refusal.call(), error);
+          facts.addAll(wanted.facts());
+          requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
+        }
+      } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
+        return thrown == error ? refusal : refusal.then(Failures.of(thrown));
+      }
+      commitAll(facts); // beyond a quota, too: it makes up for what was accepted before
       loaded = wanted.loaded();
-    } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
-      String what = "'" + home.name() + "' has called " + call.object() + "." + call.op() + ", which failed: "
-          + shown(refusal) + (thrown == refusal ? "" : ". Then its refused() failed: " + shown(Failures.of(thrown)));
-      reportUnhandled(what);
+      return null;
     } finally {
       effects = null;
       handlesRefusal = false;
     }
-    return true;
   }
 
-  private void reportUnhandled(String what) {
-    log.warn("{}. It is not tried again; override refused() in {} to handle it",
-        what.replaceAll("\\p{Cntrl}", " "), home.code());
-    home.failed(what);
+  private boolean keepsFailures() {
+    return home.journal().protocol() >= ActorFact.PROTOCOL_OF_FAILURES;
+  }
+
+  /** @param isFirst false if the log has the stack of an earlier attempt */
+  private void keep(Refusal refusal, long number, boolean isFirst) {
+    commitAll(List.of(refusal.fact(data, number, wallMs())));
+    home.failed(refusal.sentence(home.name()));
+    home.warn("kept " + refusal.call().op(), refusal.sentence(home.name()) + ". It is kept: 'holdfast failed "
+        + home.cell.counts.type + "/' lists, retries and discards it", isFirst ? refusal.stack() : "");
+  }
+
+  /** Sends failed messages again. Call this in a turn, as the next. @param again each as {@link Effects#message} */
+  void retry(List<MessageFailed> failed, List<MessageSent> again) {
+    discard(failed, List.of(), List.of());
+    if (!again.isEmpty()) {
+      commitAll(List.copyOf(again));
+    }
+  }
+
+  void discard(List<MessageFailed> failed, List<MessageSent> waiting, List<ReminderSet> due) {
+    List<ActorFact> facts = new ArrayList<>();
+    failed.forEach(message -> facts.add(new FailureEnded(message.number())));
+    waiting.forEach(message -> facts.add(new MessageDelivered(message.number(), DISCARDED)));
+    due.forEach(reminder -> facts.add(new ReminderEnded(reminder.name())));
+    if (!facts.isEmpty()) {
+      commitAll(facts);
+    }
   }
 
   static String shown(HoldfastException failure) {
-    String text = failure.toString();
-    return text.length() <= LONGEST_ERROR ? text : text.substring(0, LONGEST_ERROR) + "…";
+    return shown(failure.toString());
+  }
+
+  static String shown(String error) {
+    return error.length() <= LONGEST_ERROR ? error : error.substring(0, LONGEST_ERROR) + "…";
   }
 
   // ---------------------------------------------------------------- what the user's class uses
@@ -297,9 +412,11 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @throws IllegalStateException unless an operation runs in this instance */
   Effects effects(Actor<?> instance) {
     Effects now = effects;
-    if (now == null || instance != actor) {
-      throw new IllegalStateException("no operation of '" + home.name() + "' runs; use the state, messages and "
-          + "reminders before the Future of the operation completes");
+    if (now == null || !instances.isCurrent(instance)) {
+      IllegalStateException late = new IllegalStateException("no operation of '" + home.name() + "' runs that this "
+          + "code belongs to; use the state, messages and reminders before the Future of the operation completes");
+      home.warn("late", late.getMessage(), Refusal.stackOf(Failures.of(late))); // a callback's error reaches no caller
+      throw late;
     }
     return now;
   }
@@ -361,6 +478,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     details.accept("state_version", data.state() == null ? Value.none() : Value.of(data.state().version()));
     details.accept("reminders", new DictValue(reminders));
     details.accept("outbox", Value.of(data.outbox().size()));
+    if (!data.failed().isEmpty()) {
+      details.accept("failed", Value.of(data.failed().size()));
+    }
+    if (awaited != null) {
+      details.accept("running", Value.of(awaited.label()));
+      details.accept("running_ms", Value.of(awaited.ageMs()));
+    }
+  }
+
+  @Override
+  protected Who whoAwaits(int most) {
+    return awaited == null ? null : awaited.who(most, queued());
   }
 
   @Override
@@ -370,14 +499,16 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   @Override
   protected boolean keepsDeadlines() {
-    return inWorker != null;
+    return home.code().isInWorkers();
   }
 
   @Override
   protected void closed() {
-    if (inWorker != null) {
-      inWorker.cancel();
+    effects = null;
+    if (awaited != null && awaited.inWorker != null) {
+      awaited.inWorker.abandon();
     }
+    stopAwaiting();
   }
 
   /** A deleted actor is removed, and its next call makes another. */

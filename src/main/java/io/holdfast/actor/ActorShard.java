@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
 import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ReminderCall.Retry;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -20,6 +21,7 @@ import io.holdfast.object.SessionLedger;
 import io.holdfast.object.WallClockWatch;
 import io.vertx.core.Future;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -42,13 +44,12 @@ final class ActorShard {
   /** With more, those that were used longest ago are unloaded sooner. */
   private static final int MOST_LOADED = 16_384;
   private static final int LEAST_LOADED = 256;
-  private static final long FIRST_RETRY_MS = 250;
   /** Somebody may set the wall clock, so look at it again after this time. */
   private static final long LONGEST_SLEEP_MS = 10_000;
   /** So many actors are looked at before others on the event loop get their turn. */
   private static final int AT_ONCE = 256;
-  /** Actors whose reminders wait for the journal. A million that are due at once must not all be loaded. */
-  private static final int MOST_REMINDED = 1_024;
+  /** Actors with reminders that are soon due, when the host is short of memory. */
+  private static final int MOST_DUE = 1_024;
   /** One call of so many, a power of two, is timed. */
   private static final int TIMED_OF = 16;
 
@@ -58,7 +59,8 @@ final class ActorShard {
   private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
-  private final Set<ActorCell> reminded = new HashSet<>();
+  private final ReminderSlots reminded = new ReminderSlots();
+  private final StallWatch stalls;
   private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
   private final WallClockWatch watch = new WallClockWatch();
   private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
@@ -70,6 +72,11 @@ final class ActorShard {
     this.table = table;
     this.loop = loop;
     spill = new ActorSpill(this);
+    stalls = new StallWatch(loop);
+  }
+
+  StallWatch stalls() {
+    return stalls;
   }
 
   ActorTable table() {
@@ -253,7 +260,7 @@ final class ActorShard {
   boolean mayLeave(ActorCell cell) {
     Captured idle = cell.idle;
     return table.file().disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
-        && !reminded.contains(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
+        && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
         && table.isInHeap(cell);
   }
 
@@ -273,6 +280,7 @@ final class ActorShard {
     due.remove(cell);
     withoutClass.remove(cell);
     spill.removed(cell);
+    retry(cell, Map.of());
     cell.count(Summary.NOTHING);
     table.remove(cell);
   }
@@ -340,7 +348,7 @@ final class ActorShard {
 
   /** Looks at the actor at that time, at the latest. Most reminders are put off again and again: that costs nothing. */
   private void plan(ActorCell cell, long atMs) {
-    if (atMs < cell.dueMs && !cell.isRemoved && !reminded.contains(cell)) {
+    if (atMs < cell.dueMs && !cell.isRemoved && !reminded.has(cell)) {
       due.remove(cell);
       cell.dueMs = atMs;
       due.add(cell);
@@ -377,14 +385,14 @@ final class ActorShard {
       long nowMs = loop.wallMs();
       due.stream().filter(cell -> cell.summary().dueMs(nowMs) < cell.dueMs).toList().forEach(this::planReminder);
     }
-    for (int left = AT_ONCE; left > 0 && mayRemind() && due.first().dueMs <= wallMs; left--) {
+    for (int left = AT_ONCE; left > 0 && !due.isEmpty() && due.first().dueMs <= wallMs; left--) {
       ActorCell cell = due.pollFirst();
       cell.dueMs = ActorData.NEVER;
       look(cell, wallMs);
     }
-    if (mayRemind()) {
+    if (!due.isEmpty()) {
       wakeIn(due.first().dueMs - wallMs);
-    } else if (due.isEmpty() && reminded.isEmpty()) {
+    } else if (reminded.isEmpty()) {
       watch.forget();
     }
     if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
@@ -397,62 +405,92 @@ final class ActorShard {
   /** Whether more actors with due reminders would only fill the heap. */
   boolean isBehindWithReminders() {
     return !due.isEmpty() && due.first().dueMs <= loop.wallMs()
-        || due.size() > MOST_REMINDED && table.host().refusalOfGrowth() != null
+        || due.size() > MOST_DUE && table.host().refusalOfGrowth() != null
         && due.first().dueMs <= loop.wallMs() + LONGEST_RETRY_MS;
   }
 
-  private boolean mayRemind() {
-    return !due.isEmpty() && reminded.size() < MOST_REMINDED;
+  /** The same of single types. */
+  List<String> typesBehindWithReminders() {
+    return reminded.behind();
   }
 
   private void look(ActorCell cell, long wallMs) {
     if (!cell.exists()) {
       load(cell);
     } else if (cell.summary().dueMs(loop.wallMs()) > wallMs) {
+      retry(cell, Map.of()); // an operation has cancelled or replaced them
       planReminder(cell);
       settle(cell);
     } else if (table.classes().find(cell.counts.type) == null) {
       withoutClass.add(cell);
-    } else {
-      remind(load(cell), wallMs);
+    } else if (reminded.take(cell)) {
+      remind(cell, wallMs);
     }
   }
 
-  private void remind(LoadedActor actor, long wallMs) {
-    ActorCell cell = actor.cell;
-    List<ReminderCall> calls = actor.object().data().reminders().values().stream()
-        .filter(reminder -> reminder.atMs() <= wallMs || loop.wallMs() < reminder.earliestMs())
+  /** The actor has a slot. It may have waited for that, and may be gone by now. */
+  private void remind(ActorCell cell, long wallMs) {
+    Map<String, ReminderSet> all = cell.isRemoved || !table.isOpen() ? Map.of()
+        : load(cell).object().data().reminders();
+    List<ReminderCall> calls = all.values().stream().filter(reminder -> nextMs(cell, reminder) <= wallMs)
         .sorted(Comparator.comparingLong(ReminderSet::atMs))
-        .map(reminder -> new ReminderCall(cell.name, reminder)).toList();
-    reminded.add(cell);
+        .map(reminder -> new ReminderCall(cell.name, reminder, retryOf(cell, reminder))).toList();
     calls.forEach(this::call);
     Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
-      reminded.remove(cell);
-      calls.stream().filter(call -> call.answer().failed() && !call.madeFacts()).findFirst()
-          .ifPresentOrElse(call -> tryAgain(actor, call, wallMs), () -> remindedOfAll(cell));
-      if (mayRemind()) {
-        wakeIn(due.first().dueMs - loop.wallMs());
+      ActorCell next = reminded.release(cell);
+      if (!cell.isRemoved && table.isOpen()) {
+        reminded(cell, calls);
+      }
+      if (next != null) {
+        remind(next, watch.wallMs(loop.nowMs(), loop.wallMs()));
       }
     }));
   }
 
-  private void remindedOfAll(ActorCell cell) {
-    if (cell.delays > 0) {
-      cell.counts.caughtUp();
-    }
-    cell.delays = 0;
-    planReminder(cell);
-    settle(cell);
+  private static Retry retryOf(ActorCell cell, ReminderSet reminder) {
+    Retry retry = cell.retries.get(reminder.name());
+    return retry != null && retry.due().equals(reminder) ? retry : null;
   }
 
-  /** A reminder could not run, and is still there. Those that were not due at that time do not wait for it. */
-  private void tryAgain(LoadedActor actor, ReminderCall call, long triedMs) {
-    ActorCell cell = actor.cell;
-    cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name() + "' of '"
-        + cell.name + "' cannot run: " + ActorObject.shown((HoldfastException) call.answer().cause()));
-    long pauseMs = Math.min(FIRST_RETRY_MS << cell.delays, LONGEST_RETRY_MS);
-    cell.delays += (byte) (pauseMs < LONGEST_RETRY_MS ? 1 : 0);
-    plan(cell, actor.object().data().reminders().values().stream().mapToLong(ReminderSet::atMs)
-        .filter(atMs -> atMs > triedMs).reduce(loop.wallMs() + pauseMs, Math::min));
+  /** When the reminder is to be called, on the wall clock. */
+  private long nextMs(ActorCell cell, ReminderSet reminder) {
+    Retry retry = retryOf(cell, reminder);
+    if (retry != null) {
+      return retry.atMs() <= loop.nowMs() ? 0 : loop.wallMs() + retry.atMs() - loop.nowMs();
+    }
+    return loop.wallMs() < reminder.earliestMs() ? 0 : reminder.atMs();
+  }
+
+  /** Those that could not run, or have failed, are still there. The others do not wait for them. */
+  private void reminded(ActorCell cell, List<ReminderCall> calls) {
+    if (cell.retries.isEmpty() && calls.stream().allMatch(call -> call.answer().succeeded())) {
+      planReminder(cell);
+      settle(cell);
+      return;
+    }
+    Map<String, ReminderSet> all = load(cell).object().data().reminders();
+    Map<String, Retry> retries = new HashMap<>(cell.retries);
+    for (ReminderCall call : calls) {
+      if (call.answer().failed() && !call.madeFacts()) {
+        Retry retry = call.retry(loop.nowMs());
+        retries.put(call.due().name(), retry);
+        cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name()
+            + "' of '" + cell.name + "' cannot run: " + ActorObject.shown(retry.error()));
+      }
+    }
+    retries.values().removeIf(retry -> !retry.due().equals(all.get(retry.due().name())));
+    retry(cell, retries);
+    plan(cell, all.values().stream().mapToLong(reminder -> nextMs(cell, reminder)).min().orElse(ActorData.NEVER));
+  }
+
+  /** From now on, these are the reminders of the actor that are tried again. */
+  void retry(ActorCell cell, Map<String, Retry> retries) {
+    if (!retries.isEmpty()) {
+      table.retrying().add(cell.name);
+    } else if (!cell.retries.isEmpty()) {
+      table.retrying().remove(cell.name);
+      cell.counts.caughtUp();
+    }
+    cell.retries = Map.copyOf(retries);
   }
 }

@@ -198,11 +198,11 @@ final class ActorSpill {
       return;
     }
     arrival.calls.forEach(shard::callInHeap);
+    arrival.done.complete();
     if (cell != null) {
       shard.planReminder(cell);
       shard.settle(cell);
     }
-    arrival.done.complete();
   }
 
   private ActorCell enter(List<IdleActor> found) {

@@ -17,6 +17,7 @@ import io.holdfast.object.Loop;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -32,12 +33,15 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +70,8 @@ public final class ActorTable {
   private final ActorTotals totals;
   private final Map<String, ActorCounts> counts;
   private final UnfitStates unfit = new UnfitStates();
+  private final FailureLog failureLog;
+  private final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
   private final Runnable stopListening;
   private volatile String unreadable; // why the latest read of an actor has failed; null if it has not
   private volatile HoldfastException closed; // null while it is open
@@ -78,6 +84,7 @@ public final class ActorTable {
     file = stored.file;
     totals = stored.totals;
     counts = totals.byType;
+    failureLog = new FailureLog(loops.get(0));
     reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
     relay = new MessageRelay(host, loops.get(0));
@@ -177,6 +184,15 @@ public final class ActorTable {
     return unfit;
   }
 
+  FailureLog failureLog() {
+    return failureLog;
+  }
+
+  /** The names of the actors that have {@link ActorCell#retries}. */
+  NavigableSet<String> retrying() {
+    return retrying;
+  }
+
   ActorFile file() {
     return file;
   }
@@ -219,6 +235,11 @@ public final class ActorTable {
   Future<Boolean> isBehindWithReminders() {
     return Future.all(shards.stream().map(shard -> on(shard, shard::isBehindWithReminders)).toList())
         .map(all -> all.list().contains(true));
+  }
+
+  Future<Set<String>> typesBehindWithReminders() {
+    return Future.all(shards.stream().map(shard -> on(shard, shard::typesBehindWithReminders)).toList())
+        .map(all -> all.<List<String>>list().stream().flatMap(List::stream).collect(Collectors.toSet()));
   }
 
   boolean isOpen() {
@@ -356,7 +377,9 @@ public final class ActorTable {
     classes.models().forEach(model -> counts.computeIfAbsent(model.name(), ActorCounts::new));
     Map<ActorCounts, Event> waiting = relay.longestWaiting();
     long nowMs = shards.get(0).loop().nowMs();
-    return counts.values().stream().map(type -> type.use(nowMs, waiting.get(type)))
+    Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls().stalls().stream())
+        .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
+    return counts.values().stream().map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type)))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
         .sorted(Comparator.comparing(ActorUse::type)).toList();
   }
@@ -431,6 +454,16 @@ public final class ActorTable {
         done.fail(e);
       }
     }));
+  }
+
+  /** Loads the actor, also from disk, and runs the task on its loop. @param absent the result if there is none */
+  <T> Future<T> withActor(String name, T absent, Function<LoadedActor, Future<T>> task) {
+    ActorShard shard = shardOf(name);
+    return on(shard, () -> shard.bring(name).compose(inHeap -> { // on the loop, before it can leave again
+      requireOpen();
+      ActorCell cell = cells.get(name);
+      return cell == null ? Future.succeededFuture(absent) : task.apply(shard.load(cell));
+    })).compose(result -> result);
   }
 
   /** For a test kit, whose loop runs nothing else while it looks at the result. */

@@ -5,7 +5,9 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.object.QuotaAccount;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
@@ -48,6 +50,8 @@ final class ActorTotals {
   }
 
   final Map<String, ActorCounts> byType = new ConcurrentHashMap<>();
+  /** How many failed messages each actor keeps that has any. So nobody has to search the disk for them. */
+  final NavigableMap<String, Long> failed = new ConcurrentSkipListMap<>();
   private final AtomicInteger size = new AtomicInteger();
   private volatile List<Share> shares = List.of(); // written under the lock
   private boolean areBooked; // guarded by this
@@ -78,6 +82,10 @@ final class ActorTotals {
     if (more(before, now) != 0) {
       type.actors.addAndGet(more(before, now));
       size.addAndGet(more(before, now));
+    }
+    if (now.failed() != before.failed()) {
+      failed.merge(name, now.failed() - before.failed(), (had, more) -> had + more == 0 ? null : had + more);
+      type.keeps(now.failed() - before.failed());
     }
     type.sawVersion(now.version(), name);
   }

@@ -7,11 +7,15 @@ import io.holdfast.object.Loop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Brings actors back from the disk when their reminders are due; their shards do the rest. It reads the file's
- * reminders once, in the order of their times, so an actor may leave the heap only if its own is still ahead. Runs on
- * one loop.
+ * reminders once, in the order of their times, so an actor may leave the heap only if its own is still ahead. A type
+ * whose shards are behind is passed over, and read from there when they have caught up. Runs on one loop.
  */
 final class DiskReminders {
   /** It looks at least so often for reminders that were written meanwhile. */
@@ -23,6 +27,7 @@ final class DiskReminders {
   private final Loop loop;
   private volatile long readUntilMs = Long.MIN_VALUE; // on the wall clock
   private String afterKey = "";
+  private final Map<String, String> passedOver = new TreeMap<>(); // by type: the key after which it goes on
   private boolean readsAll; // to find those whose times come from a clock that was ahead
   private boolean mustRestart = true;
   private Clock.Timer timer;
@@ -53,19 +58,50 @@ final class DiskReminders {
     long wallMs = loop.wallMs();
     if (mustRestart || wallMs < readUntilMs) {
       mustRestart = false;
+      passedOver.clear();
       afterKey = "";
       readsAll = wallMs < file.latestEarliestMs();
     }
     readUntilMs = wallMs;
     String after = afterKey;
     table.isBehindWithReminders().compose(isBehind -> isBehind ? Future.succeededFuture(BEHIND_PAUSE_MS)
-        : file.soon(() -> file.reminders(after)).compose(page -> Future.<Long>future(taken ->
-            loop.run(() -> take(page, wallMs).onComplete(taken)))))
+        : table.typesBehindWithReminders().compose(behind -> read(after, page -> take(page, wallMs, behind))
+            .compose(pauseMs -> catchUp(behind, pauseMs))))
         .otherwise(LOOK_EVERY_MS).onSuccess(pauseMs -> loop.run(() -> lookIn(pauseMs)));
   }
 
+  /** @param taker runs on the loop */
+  private Future<Long> read(String after, Function<List<Due>, Future<Long>> taker) {
+    return file.soon(() -> file.reminders(after))
+        .compose(page -> Future.future(taken -> loop.run(() -> taker.apply(page).onComplete(taken))));
+  }
+
+  /** Reads a page for each type that was passed over, and is no longer behind. @return the pause, perhaps shorter */
+  private Future<Long> catchUp(Set<String> behind, long pauseMs) {
+    List<Future<Long>> pages = new ArrayList<>();
+    Map.copyOf(passedOver).forEach((type, after) -> pages.add(behind.contains(type)
+        ? Future.succeededFuture(BEHIND_PAUSE_MS) : read(after, page -> takeOfType(type, page))));
+    return Future.join(pages).map(all -> pages.stream().map(Future::result).reduce(pauseMs, Math::min));
+  }
+
+  private Future<Long> takeOfType(String type, List<Due> page) {
+    List<Due> passed = page.stream().filter(due -> due.key().compareTo(afterKey) <= 0).toList();
+    return Future.join(passed.stream().filter(due -> ActorNames.type(due.name()).equals(type))
+        .map(due -> table.bring(due.name())).toList()).compose(all -> Future.future(done -> loop.run(() -> {
+          if (passed.isEmpty()) {
+            passedOver.remove(type);
+          } else {
+            passedOver.put(type, passed.get(passed.size() - 1).key());
+          }
+          done.complete(0L);
+        })));
+  }
+
   /** @return how long to wait before the next page */
-  private Future<Long> take(List<Due> page, long wallMs) {
+  private Future<Long> take(List<Due> page, long wallMs, Set<String> behind) {
+    if (readsAll && !behind.isEmpty()) { // this pass has no order to come back to
+      return Future.succeededFuture(BEHIND_PAUSE_MS);
+    }
     if (page.isEmpty() && readsAll) {
       readsAll = false;
       afterKey = "";
@@ -79,9 +115,13 @@ final class DiskReminders {
         nextMs = due.atMs();
         break;
       }
+      String type = ActorNames.type(due.name());
+      if (behind.contains(type)) {
+        passedOver.putIfAbsent(type, last);
+      }
       last = due.key();
-      if ((due.atMs() <= wallMs || wallMs < due.earliestMs())
-          && table.classes().find(ActorNames.type(due.name())) != null) {
+      if ((due.atMs() <= wallMs || wallMs < due.earliestMs()) && !passedOver.containsKey(type)
+          && table.classes().find(type) != null) {
         brought.add(table.bring(due.name()));
       }
     }

@@ -8,7 +8,6 @@ import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
@@ -26,6 +25,7 @@ import java.util.function.Supplier;
 final class Effects {
   static final int MOST_MESSAGES = 10_000;
   static final int MOST_OUTBOX_BYTES = 16 << 20;
+  static final String OUTBOX_LIMIT = MOST_MESSAGES + " messages or " + MOST_OUTBOX_BYTES + " bytes";
   static final int MOST_REMINDERS = 1_000;
   private static final int MOST_REMINDER_BYTES = 16 << 20;
   /** Of a message or a reminder, as JSON. */
@@ -98,7 +98,12 @@ final class Effects {
           + "send calls of objects, other than drop");
     }
     Arguments.of(call.args());
-    messages.add(storable(new MessageSent(0, call, toActor), call));
+    messages.add(message(call, toActor));
+  }
+
+  /** Without its number. @throws HoldfastException if the journal could not write it */
+  static MessageSent message(ObjectCall call, boolean toActor) {
+    return storable(new MessageSent(0, call, toActor), call);
   }
 
   void remindEvery(String name, long atMs, long everyMs, ObjectCall call) {
@@ -209,21 +214,28 @@ final class Effects {
 
   /**
    * @param times how many outboxes it may fill
-   * @throws HoldfastException if the outbox has no room for the messages
+   * @throws TooLarge if an empty outbox would have no room for the messages
    */
-  void requireRoomInOutbox(String actor, int times) {
+  boolean hasRoomInOutbox(String actor, int times) {
     long bytes = 0;
     for (MessageSent message : messages) {
       bytes += ActorData.weigh(message);
     }
-    String limit = MOST_MESSAGES + " messages or " + MOST_OUTBOX_BYTES + " bytes";
     if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
       throw new TooLarge("an operation of '" + actor + "' has sent " + messages.size() + " messages of " + bytes
-          + " bytes, and its outbox takes " + limit + "; send the rest in a later operation");
-    } else if (!messages.isEmpty() && (data.outbox().size() + messages.size() > times * MOST_MESSAGES
-        || data.outboxBytes() + bytes > (long) times * MOST_OUTBOX_BYTES)) {
-      throw new Unavailable("the outbox of '" + actor + "' is full, at " + limit + ": its earliest message waits for '"
-          + data.outbox().iterator().next().call().object() + "'. The call had no effect; try again later");
+          + " bytes, and its outbox takes " + OUTBOX_LIMIT + "; send the rest in a later operation");
+    }
+    return messages.isEmpty() || data.outbox().size() + messages.size() <= times * MOST_MESSAGES
+        && data.outboxBytes() + bytes <= (long) times * MOST_OUTBOX_BYTES;
+  }
+
+  /** What has failed is always kept, so the limit applies to what could fail next. */
+  void requireRoomForFailures(String actor) {
+    if ((data.failed().size() >= MOST_MESSAGES || data.failedBytes() >= MOST_OUTBOX_BYTES) && (!messages.isEmpty()
+        || reminders.values().stream().anyMatch(set -> set != null && !data.reminders().containsKey(set.name())))) {
+      throw new TooLarge("'" + actor + "' keeps " + data.failed().size() + " failed messages. From " + OUTBOX_LIMIT
+          + " on, it cannot send or add a reminder, so the call had no effect; retry or discard them with 'holdfast "
+          + "failed'");
     }
   }
 

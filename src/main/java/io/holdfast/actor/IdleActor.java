@@ -16,7 +16,7 @@ record IdleActor(Captured state, Summary summary) {
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
-  private static final int SUMMARY_BYTES = 4 * Long.BYTES;
+  private static final int SUMMARY_BYTES = 5 * Long.BYTES;
 
   /** All that it takes to find the entries of an actor in the file. */
   record Keys(String name, long incarnation, long reminderMs) {
@@ -58,8 +58,8 @@ record IdleActor(Captured state, Summary summary) {
       length += Integer.BYTES + ((byte[]) fact).length;
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
-        .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putInt(kept.length).put(kept)
-        .putInt(state.facts().length);
+        .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
+        .putInt(kept.length).put(kept).putInt(state.facts().length);
     for (Object fact : state.facts()) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
     }
@@ -68,7 +68,7 @@ record IdleActor(Captured state, Summary summary) {
 
   static IdleActor decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    Summary summary = new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    Summary summary = new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
     byte[] record = next(in);
     Kept kept = (Kept) RecordCodec.decode(record, 0, record.length);
     Object[] facts = new Object[in.getInt()];

@@ -36,8 +36,8 @@ final class InstanceFields {
     }
   };
 
-  private final Actor<?> actor;
   private final Supplier<Actor<?>> factory;
+  private Actor<?> actor; // of the operation that runs
   private List<Field> watched;
   private List<Seen> before = List.of();
 
@@ -50,10 +50,9 @@ final class InstanceFields {
     }
   }
 
-  InstanceFields(Actor<?> actor, Supplier<Actor<?>> factory) {
-    this.actor = actor;
+  InstanceFields(Actor<?> made, Supplier<Actor<?>> factory) {
     this.factory = factory;
-    watched = OF_CLASS.get(actor.getClass()).fields();
+    watched = OF_CLASS.get(made.getClass()).fields();
   }
 
   private static boolean isWatched(Field field) {
@@ -67,8 +66,9 @@ final class InstanceFields {
         && !field.isSynthetic() && field.trySetAccessible();
   }
 
-  /** Call this before an operation runs. */
-  void remember() {
+  /** Call this before an operation runs in this instance. */
+  void remember(Actor<?> instance) {
+    actor = instance;
     before = watched.isEmpty() ? List.of() : watched.stream().map(field -> see(field, actor)).toList();
   }
 

@@ -145,6 +145,11 @@ final class LoadedActor implements ObjectEnvironment {
     cell.counts.failed(loop.nowMs(), what);
   }
 
+  /** As {@link FailureLog#warn}. Callable from any thread. */
+  void warn(String kind, String sentence, String stack) {
+    table.failureLog().warn(cell.counts.type + " " + kind, sentence, stack);
+  }
+
   // ---------------------------------------------------------------- other objects
 
   /** As {@link ActorTable#requireClassOf}. */

@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -11,11 +12,14 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.object.KeptFailures;
 import io.holdfast.object.Loop;
+import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Overview.Event;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,8 +30,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Delivers the messages in the outboxes of all actors. Thread-safe.
@@ -45,7 +54,11 @@ import java.util.TreeSet;
  * partition has stored one of the {@link #floors}, and refuses what is below.
  */
 final class MessageRelay {
+  /** The holder in the call of a message that waits for a class that can run it. A message holds nothing else. */
+  static final String TO_ACTOR = "to an actor";
   private static final int LONGEST_ROUND = 256;
+  /** How long an operator waits for a target to give up a message. */
+  private static final long LONGEST_WITHDRAWAL_MS = 2_000;
   /** To one target: well below the answers that it keeps for a session. */
   private static final int MOST_UNDER_WAY = 2_048;
   private static final long FIRST_PAUSE_MS = 20;
@@ -61,6 +74,8 @@ final class MessageRelay {
     private final Lane lane;
     private final long sinceMs;
     private boolean isDurable;
+    private boolean isWithdrawn; // it is about to be discarded
+    private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
 
     private Message(MessageSent fact, Lane lane, long sinceMs) {
       this.fact = fact;
@@ -106,20 +121,27 @@ final class MessageRelay {
   /** One attempt to deliver a message. */
   final class Attempt extends PromisedCall {
     private final MessageSent message;
+    private final ActorCell sender;
     private final Attempt before; // in its round; null for the first
     private final PartitionLayout layout; // when it was made
     private volatile boolean hasFoundOperation;
+    private volatile boolean isWithdrawn;
 
-    Attempt(MessageSent message, long floor, Attempt before, PartitionLayout layout) {
+    Attempt(MessageSent message, ActorCell sender, long floor, Attempt before, PartitionLayout layout) {
       super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
           new Caller(layout.partitionOf(message.call().object()) == host.partition() ? Caller.OF_MESSAGES
-              : Caller.ofMessagesFrom(host.partition()), "", message.number(), floor));
+              : Caller.ofMessagesFrom(host.partition()), message.toActor() ? TO_ACTOR : "", message.number(), floor));
+      this.sender = sender;
       this.message = message;
       this.before = before;
       this.layout = layout;
       if (leavesPartition()) {
         mayBeCopy(); // of what an earlier leader has sent
       }
+    }
+
+    String sender() {
+      return sender.name;
     }
 
     boolean leavesPartition() {
@@ -143,7 +165,9 @@ final class MessageRelay {
 
     /** Whether the target has taken or refused the message. Otherwise it may take it later. */
     boolean isFinal() {
-      if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
+      if (isWithdrawn && failure() instanceof Cancelled || waitsForObject()) {
+        return false;
+      } else if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
         String type = ActorNames.type(target().name());
         return !(KeptFailures.mayBeOfTheWay((HoldfastException) answer().cause())
             || failure() instanceof NoSuchObject && message.toActor() && !layout.actorTypes().containsKey(type));
@@ -151,6 +175,17 @@ final class MessageRelay {
       boolean lacksClass = !hasFoundOperation
           && (failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation);
       return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
+    }
+
+    /** Somebody may yet create the target. A class that handles refusals is told instead. */
+    private boolean waitsForObject() {
+      if (!(failure() instanceof NoSuchObject) || Names.isAnonymous(target().name())) {
+        return false;
+      }
+      boolean isOfTarget = !leavesPartition() ? !hasFoundOperation && !madeFacts() // and not of its code
+          : failure().getMessage().contains("'" + HoldfastException.shortened(target().name()) + "'");
+      ActorClass code = sender.shard.table().classes().find(sender.counts.type);
+      return isOfTarget && (code == null || !code.handlesRefusals());
     }
 
     MessageRelay relay() {
@@ -204,7 +239,8 @@ final class MessageRelay {
   }
 
   private static void offer(Lane lane) {
-    if (!lane.isUnderWay && !lane.messages.isEmpty() && lane.messages.element().isDurable) {
+    if (!lane.isUnderWay && !lane.messages.isEmpty() && lane.messages.element().isDurable
+        && !lane.messages.element().isWithdrawn) {
       lane.target.ready.add(lane);
     }
   }
@@ -248,19 +284,19 @@ final class MessageRelay {
       Target target = targets.get(message.call().object());
       Lane lane = target == null ? null : target.lanes.get(sender);
       if (lane != null) {
-        remove(lane, lane.messages.size());
+        remove(lane, lane.messages::clear);
       }
     }
   }
 
-  /** Removes the first messages of a lane, and then what has none left. */
-  private void remove(Lane lane, int count) {
+  /** Removes messages of a lane, and then what has none left. */
+  private void remove(Lane lane, Runnable removal) {
     Target target = lane.target;
     target.byAge.remove(lane);
     target.ready.remove(lane);
-    for (int i = 0; i < count; i++) {
-      lane.messages.remove();
-    }
+    int before = lane.messages.size();
+    removal.run();
+    int count = before - lane.messages.size();
     lane.sender.counts.waiting.addAndGet(-count);
     lane.sender.messages -= count;
     if (!lane.messages.isEmpty()) {
@@ -274,7 +310,8 @@ final class MessageRelay {
 
   private void deliver(Target target) {
     for (Round round : nextRounds(target)) {
-      round.attempts.forEach(attempt -> host.deliver(attempt, attempt.before != null));
+      round.attempts.stream().filter(attempt -> !attempt.answer().isComplete())
+          .forEach(attempt -> host.deliver(attempt, attempt.before != null));
       ActorShard shard = round.lane.sender.shard;
       Future.join(round.attempts.stream().map(Attempt::answer).toList())
           .onComplete(answered -> shard.loop().run(() -> tellSender(round)));
@@ -291,10 +328,13 @@ final class MessageRelay {
       PartitionLayout layout = host.layout();
       Attempt latest = null;
       for (Message message : lane.messages) {
-        if (!message.isDurable || attempts.size() == lane.round || latest != null && latest.leavesPartition()) {
+        if (!message.isDurable || message.isWithdrawn || attempts.size() == lane.round
+            || latest != null && (latest.leavesPartition() || latest.answer().isComplete())) {
           break;
         }
-        latest = new Attempt(message.fact, floor, latest, layout);
+        latest = message.attempt != null && latest == null ? message.attempt
+            : new Attempt(message.fact, lane.sender, floor, latest, layout);
+        message.attempt = latest;
         attempts.add(latest);
       }
       lane.isUnderWay = true;
@@ -333,14 +373,22 @@ final class MessageRelay {
       lane.isUnderWay = false;
       if (!lane.messages.isEmpty()) { // else its sender was dropped
         lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
-        remove(lane, delivered);
+        long last = delivered == 0 ? 0 : round.attempts.get(delivered - 1).message.number();
+        remove(lane, () -> {
+          while (!lane.messages.isEmpty() && lane.messages.element().fact.number() <= last) { // some may be discarded
+            lane.messages.remove();
+          }
+        });
+        lane.messages.stream().limit(round.attempts.size()).filter(message -> message.attempt != null
+            && (message.attempt.failure() == null || !message.attempt.isFinal())) // a refusal is not asked for twice
+            .forEach(message -> message.attempt = null);
         offer(lane);
         if (delivered > 0) {
           noteDelivered(round.attempts.get(0));
           target.pauseMs = 0;
           target.trouble = null;
         } else {
-          pause(target, round.attempts.get(0).failure());
+          pause(target, round.attempts.get(0));
         }
       }
     }
@@ -353,9 +401,10 @@ final class MessageRelay {
     }
   }
 
-  /** @param why null if the target has taken the message, and the sender could not store that */
-  private void pause(Target target, HoldfastException why) {
-    target.trouble = why == null ? null : ActorObject.shown(why);
+  private void pause(Target target, Attempt first) {
+    HoldfastException why = first.failure(); // null if the target has taken it, and the sender could not store that
+    target.trouble = why == null || first.isWithdrawn ? null : !first.isFinal() ? why.toString()
+        : "It has failed, and is kept as failed when its sender's class can run and no host has version 0.3. " + why;
     if (!target.pauses && !closed) {
       target.pauses = true;
       target.pauseMs = Math.min(Math.max(FIRST_PAUSE_MS, 2 * target.pauseMs), LONGEST_PAUSE_MS);
@@ -366,6 +415,105 @@ final class MessageRelay {
         deliver(target);
       });
     }
+  }
+
+  // ---------------------------------------------------------------- an operator looks at them
+
+  /** Those of the outbox that are not simply on their way, the earliest of each target first. */
+  synchronized List<Message> waiting(ActorCell sender, Collection<MessageSent> outbox) {
+    return outbox.stream().map(message -> targets.get(message.call().object())).filter(Objects::nonNull).distinct()
+        .map(target -> target.lanes.get(sender)).filter(lane -> lane != null && waits(lane))
+        .flatMap(lane -> lane.messages.stream()).filter(message -> message.isDurable).toList();
+  }
+
+  private boolean waits(Lane lane) {
+    return lane.target.trouble != null || loop.nowMs() - lane.messages.element().sinceMs >= StallWatch.NOTABLE_MS;
+  }
+
+  /** Tells the name of each actor that has such messages. */
+  synchronized void sendersThatWait(Consumer<String> taker) {
+    targets.values().forEach(target -> target.lanes.values().stream().filter(this::waits)
+        .forEach(lane -> taker.accept(lane.sender.name)));
+  }
+
+  synchronized FailedMessage shown(Message message) {
+    Lane lane = message.lane;
+    return new FailedMessage(lane.sender.name, Long.toString(message.fact.number()), true, Optional.empty(),
+        message.fact.call(), loop.nowMs() - message.sinceMs, 0,
+        lane.messages.peek() != message || lane.target.trouble == null ? "" : ActorObject.shown(lane.target.trouble),
+        "");
+  }
+
+  /** Why the latest message for this object has to be tried again; empty if none has. */
+  synchronized String troubleAt(String object) {
+    Target target = targets.get(object);
+    return target == null || target.trouble == null ? "" : target.trouble;
+  }
+
+  /** Tries these now, also those whose refusals could not be stored. */
+  void retry(List<Message> messages) {
+    synchronized (this) {
+      for (Message message : messages) {
+        message.attempt = message.lane.isUnderWay ? message.attempt : null;
+        message.lane.target.pauses = false;
+      }
+    }
+    deliverTo(messages);
+  }
+
+  private void deliverTo(List<Message> messages) {
+    messages.stream().map(message -> message.lane.target).distinct().forEach(this::deliver);
+  }
+
+  /**
+   * Stops these messages, and cancels those that wait at their targets. They keep their places until {@link
+   * #endWithdrawal}: the next leader sends them again, unless their end is durable.
+   *
+   * @return those that can be discarded. The others have arrived, or their targets are still at work on them
+   */
+  Future<List<Message>> withdraw(List<Message> messages) {
+    List<Message> own = new ArrayList<>();
+    List<Attempt> underWay = new ArrayList<>();
+    synchronized (this) {
+      messages.stream().filter(message -> !message.isWithdrawn && !message.lane.messages.isEmpty()).forEach(own::add);
+      for (Message message : own) {
+        message.isWithdrawn = true;
+        if (message.lane.messages.element() == message) {
+          message.lane.target.ready.remove(message.lane);
+        }
+        if (message.attempt != null && !message.attempt.answer().isComplete()) {
+          message.attempt.isWithdrawn = true;
+          underWay.add(message.attempt);
+        }
+      }
+    }
+    underWay.forEach(Attempt::cancel);
+    Promise<Void> quiet = Promise.promise();
+    Future.join(underWay.stream().map(Attempt::answer).toList()).onComplete(answered -> quiet.tryComplete());
+    loop.after(LONGEST_WITHDRAWAL_MS, quiet::tryComplete);
+    return quiet.future().map(now -> {
+      Map<Boolean, List<Message>> stopped;
+      synchronized (this) {
+        stopped = own.stream().collect(Collectors.partitioningBy(message -> message.attempt == null
+            || message.attempt.answer().isComplete() && (!message.attempt.isFinal() || !message.lane.isUnderWay)));
+      }
+      endWithdrawal(stopped.get(false), false);
+      return stopped.get(true);
+    });
+  }
+
+  /** @param areDiscarded whether the journal has their end */
+  void endWithdrawal(List<Message> messages, boolean areDiscarded) {
+    synchronized (this) {
+      Set<Message> all = Set.copyOf(messages);
+      messages.forEach(message -> message.isWithdrawn = false);
+      messages.stream().map(message -> message.lane).distinct().filter(lane -> !lane.messages.isEmpty())
+          .forEach(lane -> {
+            remove(lane, () -> lane.messages.removeIf(message -> areDiscarded && all.contains(message)));
+            offer(lane);
+          });
+    }
+    deliverTo(messages);
   }
 
   // ---------------------------------------------------------------- what others ask
@@ -407,7 +555,7 @@ final class MessageRelay {
       Target target = message.lane.target;
       shown.put(type, new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.lane.sender.name
           + "' waits for " + target.name + "." + message.fact.call().op()
-          + (target.trouble == null ? "" : ": " + target.trouble)));
+          + (target.trouble == null ? "" : ": " + ActorObject.shown(target.trouble))));
     });
     return shown;
   }

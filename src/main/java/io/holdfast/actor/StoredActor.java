@@ -29,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class StoredActor {
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost(Optional.empty());
   /** A broken actor is listed, too. */
-  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE);
+  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0);
 
   /** As the file was given it last; null if it never was. */
   IdleActor.Keys onDisk;

@@ -1,6 +1,5 @@
 package io.holdfast.actor;
 
-import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.ErrorCode;
@@ -29,7 +28,6 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.NewReminder;
 import io.holdfast.types.pool.ActorOutcome;
-import io.holdfast.types.pool.ActorReply;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -44,7 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -55,7 +53,12 @@ final class WorkerTurn {
   /** The operation by which such an actor hears of a refusal. No actor can send a name like this. */
   static final String REFUSED = "$refused";
 
-  private static final OperationModel ACT = TypeModel.of(SharedPool.class).operation("act");
+  /** The type of the error, which has no stack, of a method that has lost too many workers. */
+  static final String WORKERS_LOST = "RuntimeError";
+  private static final TypeModel POOL = TypeModel.of(SharedPool.class);
+  private static final OperationModel ACT = POOL.operation("act");
+  private static final OperationModel WORKER = POOL.operation("actor_worker");
+  private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
   private static final String OWN_ERROR = "holdfast.";
   private static final long FIRST_PAUSE_MS = 20;
@@ -66,36 +69,23 @@ final class WorkerTurn {
   private final String method;
   private final Effects effects;
   private final Origin origin;
+  private final boolean waitsForCode;
   private final Promise<Value> result = Promise.promise();
-  private PromisedCall attempt; // this and the next: on the loop of the actor
+  private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
+  private PromisedCall attempt; // this and the rest: on the loop of the actor
   private long pauseMs = FIRST_PAUSE_MS;
+  private long nextLookMs;
+  private boolean isGivenUp; // its caller does not wait any more
+  private boolean isAbandoned;
 
-  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin) {
+  /** @param waitsForCode whether arguments that no worker can read make it {@code Unavailable} */
+  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin, boolean waitsForCode) {
+    this.waitsForCode = waitsForCode;
     this.home = home;
     this.call = call;
     this.method = method;
     this.effects = effects;
     this.origin = origin;
-  }
-
-  /** The message by which an actor tells itself of a refusal: no turn that stores one can wait for a worker. */
-  static MessageSent refusal(String actor, ObjectCall refused, HoldfastException why) {
-    Function<Value, MessageSent> with = args -> new MessageSent(0,
-        ObjectCall.of(actor, REFUSED, refused.object(), refused.op(), args, ActorReply.of(why)), false);
-    try {
-      MessageSent whole = with.apply(refused.args());
-      ActorObject.STORED.facts().encode(whole);
-      return whole;
-    } catch (RuntimeException nestedTooDeep) {
-      return with.apply(Value.list());
-    }
-  }
-
-  /** For the operator, when the message of a {@link #refusal} has failed. */
-  static String unhandled(ObjectCall refusal, HoldfastException raised) {
-    Arguments parts = Arguments.of(refusal.args());
-    return "has called " + JavaValues.toJava(parts.value(0)) + "." + JavaValues.toJava(parts.value(1))
-        + ", which failed. Its refused() has raised " + ActorObject.shown(raised);
   }
 
   /** Completes on any thread. */
@@ -104,14 +94,62 @@ final class WorkerTurn {
       throw new Denied("only the host calls " + call + "; call a method of the actor");
     }
     send();
-    call.onCancel(() -> home.run(this::cancel));
-    return result.future();
+    call.onCancel(() -> home.run(() -> giveUp(new Cancelled(call + " was cancelled, and had no effect"))));
+    return result.future().recover(why -> isGivenUp ? untilWorkerIsDone().transform(done -> Future.failedFuture(why))
+        : Future.failedFuture(why));
   }
 
-  void cancel() {
-    if (result.tryFail(new Cancelled(call + " was cancelled, and had no effect")) && attempt != null) {
-      attempt.cancel();
+  /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */
+  private void giveUp(HoldfastException why) {
+    if (!result.future().isComplete()) {
+      isGivenUp = true;
+      if (result.tryFail(why) && !isAbandoned) {
+        call.fail(why);
+      }
     }
+  }
+
+  private Future<Value> untilWorkerIsDone() {
+    PromisedCall given = attempt;
+    given.cancel();
+    return given.answer().transform(over -> Future.future(done -> home.run(() -> {
+      if (isAbandoned) {
+        done.complete();
+      } else {
+        attempt = askForWorker(Value.none());
+        attempt.answer().onComplete(done);
+      }
+    })));
+  }
+
+  /** Nobody waits for the method any more, not even its actor. */
+  void abandon() {
+    isAbandoned = true;
+    result.tryFail(new Cancelled(call + " was cancelled, and had no effect"));
+    attempt.cancel();
+  }
+
+  private PromisedCall askForWorker(Value wait) {
+    PromisedCall question = new PromisedCall(CallTarget.of(SharedPool.WORKERS), WORKER.name(),
+        Arguments.positional(Value.of(home.code().name()), Value.of(home.key()), wait), Caller.anonymous());
+    home.cell.shard.table().host().deliver(question, false);
+    return question;
+  }
+
+  /** False if it waits for a worker. The pool is asked now and then, so the answer may be some seconds old. */
+  boolean looksTaken(long ageMs) {
+    if (ageMs >= nextLookMs) {
+      nextLookMs = ageMs + Math.min(ageMs, LONGEST_LOOK_PAUSE_MS);
+      askForWorker(Value.of(0)).answer()
+          .onSuccess(name -> worker = name instanceof StringValue text ? " at the worker " + text.value() : "");
+    }
+    return !"".equals(worker);
+  }
+
+  /** Follows the name of the operation. */
+  String where() {
+    String known = worker;
+    return known == null ? " at a worker" : known.isEmpty() ? ", which waits for a worker" : known;
   }
 
   private void send() {
@@ -139,7 +177,7 @@ final class WorkerTurn {
         .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
     ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
-        home.clock().wallMs());
+        home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs());
     // Only so many reminders run at a time, so one that waited would hold up those of other types.
     return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named),
         Value.of(!(call instanceof ReminderCall)));
@@ -151,7 +189,7 @@ final class WorkerTurn {
       result.tryFail(Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
           .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised));
     } else if (why instanceof Timeout || leftMs <= 0) {
-      result.tryFail(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
+      giveUp(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
           + "'holdfast top' says if no worker offers the type " + home.code().name()));
     } else if (why instanceof TooLarge || why instanceof BadArguments) {
       result.tryFail(why);

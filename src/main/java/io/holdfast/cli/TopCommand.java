@@ -151,6 +151,9 @@ final class TopCommand implements CliCommand {
     Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
     if (loss.isPresent()) {
       return loss.get().outcome() + " " + age + " ago";
+    } else if (overview.actors().stream().flatMap(use -> use.stalls().stream())
+        .anyMatch(stall -> stuck.objects().contains(stall.actor()))) {
+      return "ACTOR HANGS for " + age;
     } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
       return "ACTORS WAIT for " + age;
     } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
@@ -167,7 +170,7 @@ final class TopCommand implements CliCommand {
   private static void printActors(PrintStream out, Overview overview) {
     TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "ON DISK", "WAITING", "LONGEST WAIT", "FAILED");
     overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
-        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), use.failed()));
+        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), failed(use)));
     types.print(out);
     Predicate<Event> isNew = event -> overview.stuck().stream().noneMatch(one -> one.text().endsWith(event.text()));
     for (ActorUse use : overview.actors()) {
@@ -175,7 +178,15 @@ final class TopCommand implements CliCommand {
           out.println(TextTable.plain("Longest wait of " + use.type() + ": " + delay.text())));
       use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
           + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
+      if (use.kept() > 0) {
+        out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
+      }
     }
+  }
+
+  /** Those that are kept. A host of version 0.3 only counts them. */
+  private static long failed(ActorUse use) {
+    return use.kept() == 0 && use.lastFailure().isPresent() ? use.failed() : use.kept();
   }
 
   private static String state(Overview.State state) {

@@ -6,6 +6,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.Client;
+import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -243,6 +244,26 @@ public interface HostOperations {
       + "locks with owned=false that it acquired last, and ends its waiting calls. The client is disconnected and told "
       + "why. Fails with BadArguments if there is no such client.")
   Future<EndedSession> endSession(String client);
+
+  @Operation(value = "Lists the messages and reminders of actors that have failed, and those that wait, sorted by "
+      + "actor: at most 'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may "
+      + "be short or even empty although 'next' says that more follow. Like the next three operations, a user needs "
+      + "the permission for it on the actor's name.", reads = true)
+  Future<MessagePage> failedMessages(@Default("\"\"") String prefix, @Default("\"\"") String after,
+      @Default("100") int limit);
+
+  @Operation("Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without "
+      + "'id', does so with all of that actor. Returns how many there were.")
+  Future<Integer> retryMessages(String actor, @Default("\"\"") String id);
+
+  @Operation("Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that "
+      + "have failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how "
+      + "many were removed.")
+  Future<Integer> discardMessages(String actor, @Default("\"\"") String id, @Default("false") boolean waiting);
+
+  @Operation("Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. "
+      + "Returns the name of the operation; null if there is none.")
+  Future<Optional<String>> abortOperation(String actor);
 
   @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "
       + "changed settings that do need one. Fails with BadArguments, which names all errors, if the settings are "

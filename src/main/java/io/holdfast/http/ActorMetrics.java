@@ -40,6 +40,10 @@ final class ActorMetrics {
             ActorUse::waiting),
         gauge(type, "holdfast.actor.oldest.wait.seconds", "How long the oldest message or late reminder has waited",
             use -> use.delay().map(Event::agoMs).orElse(0L) / 1000.0),
+        gauge(type, "holdfast.actor.messages.kept", "Failed messages and reminders that wait for an operator",
+            ActorUse::kept),
+        gauge(type, "holdfast.actor.longest.operation.seconds", "How long the slowest unfinished operation has run",
+            use -> use.stalls().isEmpty() ? 0 : use.stalls().get(0).sinceMs() / 1000.0),
         FunctionCounter.builder("holdfast.actor.messages.failed", this, valueOf(type, ActorUse::failed))
             .tag("type", type).description("Messages and reminders that were refused, and that no actor handled")
             .register(registry));

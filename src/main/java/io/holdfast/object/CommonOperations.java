@@ -42,7 +42,8 @@ final class CommonOperations implements ObjectOperations {
     if (most < 1 || most > MOST_LISTED) {
       throw new BadArguments("'most' must be 1 to " + MOST_LISTED + ", not " + most);
     }
-    return Future.succeededFuture(live.used(turn.parked(), most).who(most, live.host.sessions()));
+    Who held = live.object instanceof UserObject<?> user ? user.whoAwaits(most) : null;
+    return Future.succeededFuture(held != null ? held : live.used(turn.parked(), most).who(most, live.host.sessions()));
   }
 
   @Override

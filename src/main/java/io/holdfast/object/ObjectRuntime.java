@@ -55,6 +55,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   private static final String BATCH = "batch";
   private static final String DROP = "drop";
+  private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
   private static final String CANCEL = "cancel"; // not kept: a repeat finds nothing to cancel
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
   public static final String RECEIVED = "$received";
@@ -131,8 +132,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
       turns.begin();
       run(call);
       turns.drain();
-    } else if (turns.pending() != null && call.operation().equals(DROP) && !isInBatch()) {
-      decide(call); // it does not wait for an operation that may never finish: that one fails with Unknown
+    } else if (turns.pending() != null && !isInBatch() && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
+      decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
       turn.close();
     } else if (turns.size() >= host.limits().getQueuedCalls()) {
       call.fail(new Unavailable("'" + live.name + "' has " + turns.size()
@@ -140,6 +141,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     } else {
       turns.add(call);
     }
+  }
+
+  private boolean mayLookMeanwhile(Call call) {
+    return LOOKS.contains(call.operation()) && call.guard() == null && !Caller.isOfMessages(call.caller().session())
+        && object instanceof UserObject<?> user && user.whoAwaits(1) != null;
   }
 
   /** It is the call's turn. */

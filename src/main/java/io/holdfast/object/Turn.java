@@ -535,6 +535,10 @@ final class Turn {
     return live;
   }
 
+  TurnQueue turns() {
+    return turns;
+  }
+
   ParkedCallers parked() {
     return parked;
   }

@@ -7,6 +7,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Lets one turn of an object run at a time. While one runs, or while the {@code Future} of a plain class or the disk
@@ -53,6 +54,13 @@ final class TurnQueue {
 
   int size() {
     return queued == null ? 0 : queued.size();
+  }
+
+  /** The calls that wait for their turn, the next one first. */
+  Stream<UserObject.Queued> calls() {
+    return Stream.ofNullable(queued).flatMap(ArrayDeque::stream).filter(QueuedCall.class::isInstance)
+        .map(QueuedCall.class::cast).filter(waiting -> !waiting.call.isAnswered())
+        .map(waiting -> new UserObject.Queued(waiting.call, waiting.sinceMs));
   }
 
   private void add(Runnable turn) {
@@ -181,6 +189,7 @@ final class TurnQueue {
   /** A call that waits for its turn. */
   private final class QueuedCall implements Runnable {
     private final Call call;
+    private final long sinceMs = live.host.clock().nowMs();
     private boolean begun;
     private Clock.Timer deadline;
 

@@ -7,6 +7,8 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.overview.Who;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,6 +21,10 @@ import org.jetbrains.annotations.ApiStatus;
 public abstract class UserObject<F> extends SharedObject<F> {
   private Origin origin; // the latest operation; null before the first
   private long operations; // so far
+
+  /** A call that waits for its turn. @param sinceMs on the host's clock */
+  public record Queued(Call call, long sinceMs) {
+  }
 
   /** Runs the user's code. @return its result, which may be a Future */
   protected abstract Object perform(OperationModel operation, Arguments arguments) throws Throwable;
@@ -37,6 +43,20 @@ public abstract class UserObject<F> extends SharedObject<F> {
   @Override
   protected boolean keepsDeadlines() {
     return false;
+  }
+
+  /**
+   * Who waits while the Future of an operation is awaited.
+   *
+   * @return null if none is, or if such an operation changes the object as it goes, so that nobody may look meanwhile
+   */
+  protected Who whoAwaits(int most) {
+    return null;
+  }
+
+  /** The calls that wait for their turn, the next one first. */
+  protected final Stream<Queued> queued() {
+    return turn().turns().calls();
   }
 
   /** The call whose operation begins or ends now. */

@@ -17,10 +17,37 @@ import org.jetbrains.annotations.ApiStatus;
  * @param waiting how many messages they have sent that are not delivered yet
  * @param delay the message or reminder that has waited longest; empty if none waits
  * @param failed how many messages and reminders were refused since this host leads, and no actor handled that
- * @param lastFailure the latest of those
+ * @param lastFailure the latest of those; empty once no failed message is kept any more
+ * @param kept how many failed messages and reminders they keep, also of earlier leaders; never null
+ * @param stalls the operations that have run longest, if for a second or more; at most three
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
-    Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure) {
+    Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls) {
+  private static final int MOST_STALLS = 3;
+
+  /**
+   * An operation that has not finished, and holds up its actor.
+   *
+   * @param text names the operation, its worker and who waits
+   * @param waits how many calls wait for the actor, with that of the operation
+   */
+  public record Stall(String actor, long sinceMs, String text, int waits) {
+    /** From then on it counts as stuck, and is logged. */
+    public static final long STUCK_MS = 30_000;
+  }
+
+  /** Hosts of version 0.3 keep no failed messages, and tell no stalls. */
+  public ActorUse {
+    kept = kept == null ? 0 : kept;
+    stalls = stalls == null ? List.of()
+        : stalls.stream().sorted(Comparator.comparingLong(Stall::sinceMs).reversed()).limit(MOST_STALLS).toList();
+  }
+
+  /** Without kept messages and stalls. */
+  public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
+      long failed, Optional<Overview.Event> lastFailure) {
+    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, 0L, List.of());
+  }
   /** Adds up what several partitions say of the same types. The result is sorted by type. */
   @ApiStatus.Internal
   public static List<ActorUse> merge(Stream<ActorUse> all) {
@@ -32,6 +59,7 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     Comparator<Overview.Event> byAge = Comparator.comparingLong(Overview.Event::agoMs);
     return new ActorUse(type, actors + other.actors, loaded + other.loaded, onDisk + other.onDisk,
         waiting + other.waiting, Stream.concat(delay.stream(), other.delay.stream()).max(byAge),
-        failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge));
+        failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge),
+        kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList());
   }
 }

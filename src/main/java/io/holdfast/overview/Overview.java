@@ -63,7 +63,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     DEADLOCK,
     /** As above, but a client that waits may have another task that lets go. */
     PERHAPS_DEADLOCK,
-    /** A client holds something that others wait for, and has made no call for long. */
+    /** A client holds something that others wait for, and has made no call for long. Or an actor hangs. */
     SILENT_HOLDER,
     /** A queue has items, and nobody takes them. Or a message or a reminder of an actor waits. */
     NO_TAKER,

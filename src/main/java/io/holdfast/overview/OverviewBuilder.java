@@ -86,6 +86,10 @@ public final class OverviewBuilder {
   }
 
   private void findStuck(ActorUse type) {
+    long stuckMs = Math.min(thresholds.silentMs(), ActorUse.Stall.STUCK_MS);
+    type.stalls().stream().filter(stall -> stall.sinceMs() >= stuckMs).forEach(stall -> stuck.add(
+        new Stuck(Reason.SILENT_HOLDER, List.of(stall.actor()), List.of(), stall.text(), stall.sinceMs(),
+            stall.waits())));
     type.delay().filter(delay -> delay.agoMs() >= thresholds.silentMs()).ifPresent(delay ->
         stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
@@ -95,8 +99,9 @@ public final class OverviewBuilder {
   }
 
   private static String failures(ActorUse type) {
-    return type.failed() == 1 ? "A message or a reminder of an actor has failed: "
-        : type.failed() + " messages or reminders of " + type.type() + " actors have failed. The latest: ";
+    long count = type.kept() > 0 ? type.kept() : type.failed();
+    return count == 1 ? "A message or a reminder of an actor has failed: "
+        : count + " messages or reminders of " + type.type() + " actors have failed. The latest: ";
   }
 
   /** What is stuck, the longest first. */
@@ -134,7 +139,8 @@ public final class OverviewBuilder {
 
   private List<ActorUse> actors(int most) {
     return ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).stream()
-        .sorted(Comparator.comparing((ActorUse type) -> type.waiting() + type.failed() > 0)
+        .sorted(Comparator.comparing((ActorUse type) -> !type.stalls().isEmpty())
+            .thenComparing(type -> type.waiting() + type.failed() + type.kept() > 0)
             .thenComparingLong(ActorUse::actors).reversed()).limit(most).toList();
   }
 

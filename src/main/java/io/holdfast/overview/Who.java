@@ -20,6 +20,9 @@ public record Who(List<Holds> holders, int held, List<Waits> waiting, int waits)
   /** The kind of a job of a schedule, whose lease ends when it runs. Nobody waits for it. */
   public static final String JOB = "job";
 
+  /** The kind of the operation that an actor runs. Its name is that of the operation, with its worker. */
+  public static final String OPERATION = "operation";
+
   /** The same with at most so many of each. */
   Who first(int most) {
     return new Who(holders.stream().limit(most).toList(), held, waiting.stream().limit(most).toList(), waits);
@@ -31,8 +34,8 @@ public record Who(List<Holds> holders, int held, List<Waits> waiting, int waits)
    * @param client the id of the client; empty if it is not known
    * @param name what the client calls itself; never trust it. Without a client, what the object calls the holder
    * @param holder the user of the client's session that holds it: a thread, or a Java proxy
-   * @param kind {@code lock}, {@code read}, {@code write}, {@code permit}, {@code item} of a queue, or {@code job} of a
-   *     schedule
+   * @param kind {@code lock}, {@code read}, {@code write}, {@code permit}, {@code item} of a queue, {@code job} of a
+   *     schedule, or {@code operation} of an actor
    * @param shares levels of a lock, or permits
    * @param leaseLeftMs when the hold ends by itself; empty if it lasts until the session ends
    * @param token the fencing token, if there is one

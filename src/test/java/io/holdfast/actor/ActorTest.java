@@ -21,43 +21,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the code of an actor can do, and do wrong. */
-class ActorTest {
-  private final Map<String, Function<Scripted, Future<?>>> steps = new HashMap<>();
-  private final ActorKit<Script> kit = ActorKit.of(Actors.of(Scripted.class, () -> new Scripted(steps)), Script.class,
-      "one");
-
-  private Future<Object> run(Function<Scripted, Future<?>> step) {
-    String name = "step " + steps.size();
-    steps.put(name, step);
-    return kit.actor().run(name);
-  }
-
-  private Future<Object> let(Consumer<Scripted> step) {
-    return run(actor -> {
-      step.accept(actor);
-      return Future.succeededFuture();
-    });
-  }
-
-  private List<Object> notes() {
-    return kit.actor().notes().result();
-  }
-
-  private static Consumer<Script> step(String name) {
-    return script -> script.run(name);
-  }
-
+class ActorTest extends Steps {
   // ---------------------------------------------------------------- state
 
   @Test
@@ -133,6 +110,99 @@ class ActorTest {
     database.complete();
     next.complete();
     assertThat(notes()).containsExactly("next");
+  }
+
+  static Stream<Consumer<Scripted>> effects() {
+    return Stream.of(actor -> actor.setState(new Scripted.State(List.of("late"))), Scripted::delete,
+        actor -> actor.send(ObjectCall.of("jobs", "put", 1)), actor -> actor.cancelReminder("r"),
+        actor -> actor.remind("late", Duration.ofDays(1), step("none")), actor -> actor.ask(ObjectCall.of("a", "b")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("effects")
+  void codeThatOutlivesASuccessfulOperationIsNoPartOfALaterOne(Consumer<Scripted> effect) {
+    Promise<Void> slow = Promise.promise();
+    Promise<Void> timeout = Promise.promise();
+    Promise<Void> next = Promise.promise();
+    List<Future<?>> late = new ArrayList<>();
+    Consumer<Scripted> leave = actor -> late.add(slow.future().andThen(answered -> effect.accept(actor)));
+    let(leave.andThen(actor -> actor.remind("r", Duration.ofDays(1), step("none"))));
+    run(actor -> {
+      leave.accept(actor);
+      return timeout.future();
+    });
+    timeout.complete();
+    run(actor -> next.future().compose(done -> actor.note("next")));
+    slow.complete();
+    next.complete();
+    assertThat(late).hasSize(2).allSatisfy(one -> assertThat(one.cause()).hasMessageContaining("no operation of"));
+    assertThat(notes()).containsExactly("next");
+    assertThat(kit.reminders()).containsOnlyKeys("r");
+    assertThat(kit.sent()).isEmpty();
+  }
+
+  @Test
+  void aListOfTheStateThatIsChangedLateIsNotStored() {
+    Promise<Void> timeout = Promise.promise();
+    List<List<Object>> leaked = new ArrayList<>();
+    run(actor -> timeout.future().map(leaked.add(actor.state().notes())));
+    timeout.complete();
+    leaked.get(0).add("late");
+    run(actor -> actor.note("next"));
+    assertThat(notes()).containsExactly("next");
+  }
+
+  @SharedType("tally")
+  interface Tally {
+    Future<Integer> count();
+  }
+
+  record Count(int count) {
+  }
+
+  static class CachingActor extends Actor<Count> implements Tally {
+    private transient int cached;
+
+    @Override
+    protected Count initial() {
+      return new Count(0);
+    }
+
+    @Override
+    public Future<Integer> count() {
+      return Future.succeededFuture(++cached);
+    }
+
+    int add() {
+      setState(new Count(state().count() + 1));
+      return state().count();
+    }
+  }
+
+  static final class HelpedActor extends CachingActor {
+    private Supplier<Integer> helper;
+
+    @Override
+    public Future<Integer> count() {
+      helper = helper == null ? this::add : helper;
+      return Future.succeededFuture(helper.get());
+    }
+  }
+
+  static final class DispatchingActor extends CachingActor {
+    private final Map<String, Supplier<Integer>> handlers = Map.of("add", this::add);
+
+    @Override
+    public Future<Integer> count() {
+      return Future.succeededFuture(handlers.get("add").get());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {CachingActor.class, HelpedActor.class, DispatchingActor.class})
+  void fieldsServeTheNextOperationAlsoIfTheyReferToTheActor(Class<? extends Tally> type) {
+    Tally tally = ActorKit.<Tally>of(type, "1").actor();
+    assertThat(Stream.generate(() -> tally.count().result()).limit(3)).containsExactly(1, 2, 3);
   }
 
   @Test

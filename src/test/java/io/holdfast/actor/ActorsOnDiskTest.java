@@ -10,8 +10,11 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypedProxies;
@@ -19,6 +22,7 @@ import io.holdfast.object.ManualLoop;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.overview.ActorUse;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -31,6 +35,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -186,6 +191,52 @@ class ActorsOnDiskTest {
       }
     }
     return names;
+  }
+
+  @Test
+  void failedMessagesGoToDiskWithTheirActorsAndAreFoundThere() {
+    classes.add(this, Actors.of(SumActor.class, Shop.CartActor.class).read());
+    kit.stub("jobs", call -> Integer.parseInt("none"));
+    call("cart/1", "tell", "jobs", "put", 1, 2);
+    pass(6);
+    restart();
+    pass(6);
+    assertThat(use()).extracting(ActorUse::type, ActorUse::onDisk, ActorUse::kept).containsExactly("cart", 1L, 2L);
+    assertThat(done(new ActorRepair(table).list("cart/", "", 10)).messages()).hasSize(2);
+    pass(6);
+    assertThat(done(new ActorRepair(table).discard("cart/1", "", false))).isEqualTo(2);
+    assertThat(use()).extracting(ActorUse::actors, ActorUse::kept).containsExactly(0L, 0L);
+  }
+
+  @LongTest
+  @Test
+  void slowRemindersOfOneTypeStayOnDiskAndHoldUpNoOther() {
+    int slow = 3_000;
+    List<Promise<Void>> running = new ArrayList<>();
+    Map<String, Function<Scripted, Future<?>>> steps = Map.of("work", actor -> Future.<Void>future(running::add),
+        "plan", actor -> {
+          actor.remind("r", Duration.ofSeconds(20), Steps.step("work"));
+          return Future.succeededFuture();
+        });
+    classes.add(this, Actors.of(SumActor.class).and(Scripted.class, () -> new Scripted(steps)).read());
+    IntStream.range(0, slow).forEach(key -> call("script/" + key, "run", "plan"));
+    done(sum(0).addEvery(22));
+    pass(23);
+    assertThat(done(sum(0).total())).isEqualTo(1_001);
+    assertThat(use().onDisk()).isPositive();
+    for (int next = 0; next < slow; next++) {
+      if (next == running.size()) {
+        pass(1);
+      }
+      running.get(next).complete();
+    }
+    pass(2);
+    assertThat(running).hasSize(slow);
+  }
+
+  private void call(String actor, String operation, Object... arguments) {
+    table.call(new PromisedCall(CallTarget.of(actor), operation,
+        Arguments.of(ObjectCall.of(actor, operation, arguments).args()), Caller.anonymous()));
   }
 
   @Test

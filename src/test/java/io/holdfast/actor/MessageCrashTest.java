@@ -22,6 +22,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.object.ManualLoop;
+import io.holdfast.overview.ActorUse;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -136,6 +137,7 @@ class MessageCrashTest {
     private final AtomicLong numbers;
     private final KitHost host = new KitHost(() -> this.table, this);
     private ActorTable table;
+    private int protocol = ActorFact.PROTOCOL_OF_FAILURES;
 
     Life(List<StoredRecord> log, AtomicLong numbers) {
       this.log = log;
@@ -164,6 +166,11 @@ class MessageCrashTest {
     @Override
     public long newNumber() {
       return numbers.incrementAndGet();
+    }
+
+    @Override
+    public int protocol() {
+      return protocol;
     }
 
     @Override
@@ -290,6 +297,33 @@ class MessageCrashTest {
               .filter(one -> !state.refused().contains("target/" + target + " " + one)).boxed().toList()));
       assertThat(state.refused()).doesNotHaveDuplicates();
     }
+  }
+
+  @Test
+  void whatFailsWaitsUntilAllHostsCanKeepIt() {
+    List<ObjectCall> tried = new ArrayList<>();
+    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(Map.of("fail", actor -> Future.failedFuture("no"),
+        "begin", actor -> {
+          actor.send(ObjectCall.of("jobs", "put", 1));
+          actor.remind("r", Duration.ZERO, Steps.step("fail"));
+          return Future.succeededFuture();
+        }))).read());
+    start();
+    life.protocol = ActorFact.PROTOCOL;
+    life.host.stub("jobs", call -> Integer.parseInt("" + tried.add(call)));
+    life.table.call(new PromisedCall(CallTarget.of("script/1"), "run", Arguments.positional(Value.of("begin")),
+        Caller.anonymous()));
+    for (int second = 0; second < 60; second++) {
+      life.keep(Integer.MAX_VALUE);
+      life.loop.advance(Duration.ofSeconds(1));
+    }
+    assertThat(life.table.use().get(0)).extracting(ActorUse::waiting, ActorUse::kept).containsExactly(1L, 0L);
+    assertThat(life.table.use().get(0).delay().orElseThrow().text()).contains("version 0.3");
+    life.protocol = ActorFact.PROTOCOL_OF_FAILURES;
+    settle();
+    start();
+    assertThat(life.table.use().get(0).kept()).isEqualTo(2);
+    assertThat(tried).hasSize(1);
   }
 
   @Test

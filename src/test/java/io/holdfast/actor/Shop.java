@@ -9,6 +9,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +105,14 @@ public final class Shop {
     @Override
     public Future<Value> question(String object, String operation) {
       return ask(ObjectCall.of(object, operation));
+    }
+  }
+
+  /** Never finishes abandoning. */
+  public static class HangingCartActor extends CartActor {
+    @Override
+    public Future<Void> abandon() {
+      return super.abandon().compose(deleted -> Promise.<Void>promise().future());
     }
   }
 

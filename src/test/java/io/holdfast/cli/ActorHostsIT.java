@@ -32,6 +32,8 @@ class ActorHostsIT {
       stock.awaitLine("HAS {}");
       first.call("full", "put", "first");
       first.call("cart/waits", "tell", "full", "put", "second", "1");
+      first.call("cart/failed", "tell", "full", "no_such_operation", "1", "1");
+      ServedShop.until("a failure", () -> first.call("cart/failed", "describe").contains("\"failed\":1"));
       first.call("cart/removed", "add", "tea", "2");
       ServedShop.until("the sender has stored the delivery",
           () -> first.call("cart/removed", "facts", "0").matches("(?!.*message_sent).*state_set.*"));
@@ -48,6 +50,7 @@ class ActorHostsIT {
           .containsExactlyElementsOf(exported.subList(1, exported.size()));
 
       try (ServedShop second = ServedShop.start(directory, "--data", "restored", "--python", first.at("python"))) {
+        assertThat(second.call("", "failed_messages", "cart/failed")).contains("no operation 'no_such_operation'");
         assertThat(second.call("full", "get")).contains("first");
         assertThat(second.call("full", "get")).contains("second");
         second.call("cart/removed", "add", "tea", "100"); // its message arrives after the old one

@@ -1,14 +1,20 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.access.NamePattern;
+import io.holdfast.access.Permission;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Shop;
 import io.holdfast.actor.Shop.Cart;
 import io.holdfast.actor.Shop.CartActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -24,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code top} and {@code stats} say about actors. */
+/** What commands say about actors, and do with them. */
 @Timeout(60)
 class ActorViewsTest {
   @TempDir
@@ -35,7 +41,8 @@ class ActorViewsTest {
 
   @BeforeEach
   void start() throws Exception {
-    host = new AnasHost(directory, new HostOptions().setStuck(new Thresholds(1_000, 2_500)));
+    host = new AnasHost(directory, new HostOptions().setStuck(new Thresholds(1_000, 2_500)),
+        new Permission(List.of(new NamePattern("cart/4")), List.of(), List.of("reads", "retry_messages")));
     deployment = await(host.vertx().deployVerticle(Actors.of(CartActor.class, StockActor.class)));
     objects = host.connect("shop");
   }
@@ -84,11 +91,52 @@ class ActorViewsTest {
 
   @Test
   void topShowsAFailureAsPlainText() throws Exception {
-    await(objects.actor(Cart.class, "42").tell("no\u202ewhere", "put", Value.of(1), 1));
+    await(objects.actor(Cart.class, "42").tell("stock/tea", "no\u202ething", Value.of(1), 1));
     List<String> shown = topWith("ACTORS FAILED");
-    assertThat(shown.get(2)).matches("ACTORS FAILED \\d+ s ago: .*'cart/42' has called no\\?where.put, which failed.*");
+    assertThat(shown.get(2)).matches("ACTORS FAILED \\d+ s ago: .*'cart/42' has called stock/tea.no\\?thing, which .*");
     assertThat(shown).anyMatch(line -> line.matches("cart +[01] +[01] +0 +[01] +(-|\\d+ s) +1"));
-    assertThat(String.join("", shown)).doesNotContainPattern("[\\p{Cc}\\p{Cf}]");
+    assertThat(String.join("", shown) + host.run("failed").out()).doesNotContainPattern("[\\p{Cc}\\p{Cf}]");
+  }
+
+  @Test
+  void failedListsRetriesAndDiscardsWhatTheUserMay() throws Exception {
+    for (String key : List.of("4", "42")) {
+      await(objects.actor(Cart.class, key).add("tea", StockActor.ALL + 1));
+    }
+    topWith("2 messages or reminders");
+    List<String> shown = host.run("failed", "cart/").out();
+    assertThat(shown.get(0)).matches("cart/4  id \\d+  failed \\d+ s ago  stock/tea.reserve \\[\"4\",1000001]");
+    assertThat(shown).filteredOn(line -> line.contains("StockActor.reserve(")).as("the same stack").hasSize(1);
+    assertThat(host.runAsAna("failed", "--json").out()).singleElement().asString().contains("\"actor\":\"cart/4\"");
+    assertThat(host.runAsAna("failed", "cart/4", "--discard").err()).anyMatch(line -> line.contains("may not call"));
+    assertThat(host.runAsAna("abort", "cart/4").err()).anyMatch(line -> line.contains("may not call"));
+
+    assertThat(host.run("failed", "cart/42", "--id", "0", "--discard").code()).isEqualTo(ExitCode.FAILED);
+    assertThat(host.run("failed", "--discard").code()).isEqualTo(ExitCode.USAGE);
+    await(objects.actor(Stock.class, "tea").reserve("", -1));
+    assertThat(host.run("failed", "cart/4", "--retry").out()).containsExactly("Retried 1 message.");
+    assertThat(host.run("failed", "cart/", "--discard").out()).containsExactly("Discarded 1 message.");
+    assertThat(host.run("failed").out()).containsExactly("No message has failed or waits.");
+    assertThat(await(objects.actor(Stock.class, "tea").reserved())).isEqualTo(StockActor.ALL);
+  }
+
+  @LongTest
+  @Test
+  void anActorThatHangsIsNamedAnswersWhoAndDescribeAndGoesOnAfterAnAbort() throws Exception {
+    await(host.vertx().deployVerticle(Actors.of(Shop.HangingCartActor.class)));
+    Cart cart = objects.actor(Cart.class, "42");
+    await(cart.add("tea", 1));
+    Future<Void> hung = cart.abandon();
+    Future<Integer> next = cart.add("tea", 1);
+    assertThat(topWith("ACTOR HANGS").get(2))
+        .contains("cart/42: Its operation abandon has not finished. Waiting: shop in abandon, shop in add.");
+    assertThat(String.join("\n", host.run("who", "cart/42").out())).containsPattern("abandon +operation")
+        .containsPattern("2 +shop +\\w+ +add");
+    assertThat(await(objects.describe("cart/42")).get("running")).isEqualTo(Value.of("abandon"));
+    assertThat(host.run("abort", "cart/42").out()).containsExactly("Aborted abandon of cart/42. It had no effect.");
+    assertThatThrownBy(() -> await(hung)).hasCauseInstanceOf(Cancelled.class);
+    assertThat(await(next)).isEqualTo(2);
+    assertThat(host.run("abort", "cart/42").code()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Shop.Cart;
 import io.holdfast.actor.Shop.CartActor;
+import io.holdfast.actor.Shop.HangingCartActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
 import io.holdfast.client.SharedObjects;
@@ -111,19 +112,53 @@ class ActorsPageIT {
 
   @Test
   void aFailureIsTextAndFitsOnAPhone() throws IOException {
-    await(objects.actor(Cart.class, "x".repeat(200)).tell("<img src=x>\u202e", "put", Value.of(1), 1));
+    await(objects.actor(Cart.class, "x".repeat(200)).tell("stock/tea", "<img src=x>\u202e", Value.of(1), 1));
     browser.awaitHeading("Messages or reminders of actors have failed");
     assertThat(browser.text(".headline p")).isEqualTo("Everything else moves.");
     for (String part : List.of(".reasons", ".actors .remark")) {
-      assertThat(browser.text(part)).contains("has called <img src=x>?.put");
+      assertThat(browser.text(part)).contains("has called stock/tea.<img src=x>?");
     }
+    browser.find("a[href^='#failed/']").click();
+    browser.await(".failed", "stock/tea.<img src=x>?");
     assertThat(browser.has("img[src=x]")).isFalse();
     for (int width : List.of(1400, 390)) {
       browser.resize(width, 900);
       browser.assertAccessible(width + " pixels");
-      assertThat(browser.run("return [...document.querySelectorAll('html, section')]"
+      assertThat(browser.run("return [...document.querySelectorAll('html, section, dialog')]"
           + ".every(part => part.scrollWidth <= part.clientWidth)")).as("fits into %s", width).isEqualTo(true);
     }
+  }
+
+  private void confirm(String button) {
+    browser.button(button).click();
+    browser.find(".question .yes").click();
+  }
+
+  @Test
+  void failedMessagesAreDiscardedOneByOneOrAllRetried() {
+    Stock tea = objects.actor(Stock.class, "tea");
+    await(tea.reserve("", StockActor.ALL));
+    IntStream.rangeClosed(1, 3).forEach(key -> await(objects.actor(Cart.class, "" + key).add("tea", key)));
+    browser.find("a[href^='#failed/']").click();
+    browser.await(".failed li:nth-child(3)", "sold out");
+    await(tea.reserve("", -StockActor.ALL));
+    confirm("Discard");
+    browser.await(".failed li:first-child", "cart/2");
+    confirm("Retry all");
+    browser.await(".failed", "None");
+    assertThat(await(tea.reserved())).isEqualTo(5);
+  }
+
+  @Test
+  void anActorThatHangsIsShownAndAborted() {
+    await(vertx.deployVerticle(Actors.of(HangingCartActor.class)));
+    objects.actor(Cart.class, "42").abandon();
+    browser.awaitHeading("cart/42 hangs");
+    browser.find(".reasons a[href^='#object/']").click();
+    browser.await(".panel .people", "abandon");
+    browser.type(Keys.ESCAPE);
+    confirm("Abort");
+    browser.awaitHeading("Nothing is stuck");
   }
 
   @Test

@@ -25,6 +25,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Overview;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -220,7 +221,7 @@ class HostedActorsTest {
   @Test
   void failedMessagesAreShown() {
     kept.make("lock", "door");
-    await(cart("42").tell("nowhere", "put", Value.of(1), 1));
+    await(cart("42").tell("door", "put", Value.of(1), 1));
     awaitDelivery();
     await(cart("42").tell("door", "acquire", Value.none(), 1));
     awaitDelivery();
@@ -228,6 +229,34 @@ class HostedActorsTest {
     assertThat(overview.actors().get(0)).extracting(ActorUse::type, ActorUse::failed).containsExactly("cart", 2L);
     assertThat(overview.stuck()).singleElement().extracting(Overview.Stuck::text).asString()
         .contains("door.acquire", "cannot hold anything");
+  }
+
+  @Test
+  void failedAndWaitingMessagesOutliveTheirHostAndAreMended() {
+    kept.make("queue", "full", "maxsize", 1);
+    await(cart("42").tell("full", "put", Value.of(1), 3));
+    await(cart("42").tell("later", "put", Value.of(2), 1));
+    await(objects.actor(Stock.class, "tea").reserve("", StockActor.ALL));
+    await(cart("42").add("tea", 1));
+    kept.eventually("a failure", () -> host.actors().get(0).kept() == 1);
+    await(cart("42").items()); // so it is durable
+    stop();
+    start();
+    kept.eventually("a wait", () -> host.actors().get(0).delay().orElseThrow().agoMs() > 1_100);
+    List<FailedMessage> all = await(objects.host().failedMessages("cart/", "", 10)).messages();
+    assertThat(all).extracting(one -> one.call().object()).containsExactly("full", "full", "later", "stock/tea");
+    assertThat(all.get(3).stack()).contains("StockActor.reserve");
+
+    assertThat(await(objects.host().discardMessages("cart/42", all.get(0).id(), false))).isEqualTo(1);
+    assertThat(await(objects.host().discardMessages("cart/42", all.get(1).id(), false))).isEqualTo(1);
+    kept.make("queue", "later");
+    await(objects.actor(Stock.class, "tea").reserve("", -StockActor.ALL));
+    await(objects.host().retryMessages("cart/42", ""));
+    awaitDelivery();
+    assertThat(kept.call("full", "drain")).isEqualTo(Value.list(Value.of(1)));
+    assertThat(kept.call("full", "size")).isEqualTo(Value.of(0));
+    assertThat(kept.call("later", "drain")).isEqualTo(Value.list(Value.of(2)));
+    assertThat(await(objects.actor(Stock.class, "tea").reserved())).isEqualTo(1);
   }
 
   @Test

@@ -16,8 +16,11 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.MessagePage;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +76,40 @@ class PartitionCornersTest {
       }
       cluster.world.until("the next message arrives", 10_000, () -> target.ids.size() > 1);
       assertThat(target.ids).containsExactly("first", "second");
+    });
+  }
+
+  @Test
+  void messagesThatFailOrWaitInOtherPartitionsOutliveALeaderAndAreMendedThroughAnyHost() {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      cluster.world.until("the type is known", FOR_EVER_MS, () -> cluster.promises.layout().spreadsActor("courier/0"));
+      int own = cluster.promises.layout().partitionOf("courier/0");
+      String name = cluster.nameIn((own + 1) % PARTITIONS, "failing");
+      Failing target = new Failing(ErrorCode.FAILED);
+      cluster.world.await("a deployment", at.ask(host -> host.deployPlain(name, target)));
+      for (String ledger : List.of(name, cluster.nameIn((own + 1) % PARTITIONS, "missing"))) {
+        cluster.world.await("a message", at.call(Caller.anonymous(), "courier/0", "bring", Value.of(ledger),
+            Value.of("id"), Value.of(0)));
+      }
+      cluster.world.run(2_000);
+      SimulatedHost leader = cluster.leader(own);
+      if (leader != at) {
+        leader.kill();
+        cluster.world.await("its start", cluster.start(leader.machine).ready());
+      }
+      cluster.world.run(FOR_EVER_MS);
+      Function<SimulatedHost, List<FailedMessage>> listed = host -> JavaValues.toJava(
+          cluster.world.await("a listing", cluster.command(host, "failed_messages")), MessagePage.class).messages();
+      cluster.hosts().forEach(host ->
+          assertThat(listed.apply(host)).extracting(FailedMessage::waits).containsExactly(false, true));
+      SimulatedHost other = cluster.hosts().stream().filter(host -> host != cluster.leader(own)).findFirst().get();
+      cluster.world.await("a retry", cluster.command(other, "retry_messages", Value.of("courier/0")));
+      cluster.world.run(2_000);
+      assertThat(cluster.world.await("a discard", cluster.command(other, "discard_messages", Value.of("courier/0"),
+          Value.of(listed.apply(other).get(0).id())))).isEqualTo(Value.of(1));
+      assertThat(target.ids).containsExactly("id", "id");
+      assertThat(listed.apply(other)).isEmpty();
     });
   }
 

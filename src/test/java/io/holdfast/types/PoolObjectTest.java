@@ -27,6 +27,7 @@ import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -724,6 +725,77 @@ class PoolObjectTest {
     kit.call("w1", "", "actor_sends", id("w1"), number(task), List.of(message)).result();
     handIn("w1", answer(task, 1)).result();
     assertThat(call.failure()).hasMessageContaining("'to_actors' has 0");
+  }
+
+  private KitCall act(String type, String key, Optional<Long> limitMs) {
+    return kit.callAnonymously("act",
+        JavaValues.toValue(new ActorTurn(type, key, "add", 0, DictValue.of(), Map.of(), 0, Optional.empty(), limitMs)));
+  }
+
+  private List<DictValue> takeAll(String session) {
+    return ((ListValue) kit.call(session, "", "take", id("w1"), List.of(), 1_000, 0).result()).items().stream()
+        .map(DictValue.class::cast).filter(task -> task.get("type").equals(Value.of("call_actor"))).toList();
+  }
+
+  @Test
+  void onlyTheMethodThatKillsItsWorkerFails() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    List<KitCall> calls = IntStream.range(0, 21).mapToObj(key -> act("cart", "" + key, Optional.empty())).toList();
+    for (int round = 0; round < 30; round++) {
+      String session = "process" + round;
+      List<DictValue> taken = takeAll(session);
+      kit.passTime(2_000);
+      if (taken.stream().anyMatch(task -> ((DictValue) task.get("turn")).get("key").equals(Value.of("7")))) {
+        kit.endSession(session);
+      } else {
+        kit.call(session, "", "take", id("w1"), taken.stream().map(task -> answer(task, 1)).toList(), 0, 0).result();
+      }
+    }
+    assertThat(calls.get(7).failure()).hasMessageContaining("5 workers were lost");
+    calls.stream().filter(call -> call != calls.get(7)).forEach(KitCall::result);
+  }
+
+  @Test
+  void slowMethodsOfOneTypeLeaveAWorkerRoomForOthers() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    offerActor("stock", "add", "").result();
+    IntStream.range(0, 300).forEach(key -> act("cart", "" + key, Optional.empty()));
+    act("stock");
+    List<DictValue> taken = takeAll("w1");
+    assertThat(taken).hasSize(257);
+    assertThat(((DictValue) taken.get(256).get("turn")).get("type")).isEqualTo(Value.of("stock"));
+    KitCall idle = kit.call("another thread", "", "take", id("w1"));
+    kit.call("w1", "", "take", id("w1"), List.of(answer(taken.get(0), 1)), 0, 0).result();
+    task(idle);
+  }
+
+  @Test
+  void aHostCanWaitUntilAMethodWithoutACallerIsOver() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    KitCall call = act("cart");
+    DictValue task = task(take("w1"));
+    call.cancel();
+    assertThat(kit.callAnonymously("actor_worker", "cart", "1", 0).result()).isEqualTo(Value.of("w1"));
+    KitCall over = kit.callAnonymously("actor_worker", "cart", "1");
+    assertThat(over.isAnswered()).isFalse();
+    handIn("w1", answer(task, 1));
+    assertThat(over.result()).isEqualTo(Value.none());
+  }
+
+  @Test
+  void theTimeLimitOfAMethodCountsFromWhenAWorkerTakesIt() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    KitCall call = act("cart", "1", Optional.of(5_000L));
+    kit.passTime(60_000);
+    task(take("w1"));
+    kit.passTime(4_999);
+    assertThat(call.isAnswered()).isFalse();
+    kit.passTime(1);
+    assertThat(call.failure()).hasMessageContaining("time limit");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.JointTurn;
@@ -11,13 +12,14 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds in a call what drops, clears or ends something. Every call comes here, so most allocate nothing. */
 final class Acts {
   private static final Value OPERATION = Value.of("op");
 
-  /** @param subject the name of the object; for an operation of the host, the client or host that it names */
+  /** @param subject the name of the object; for an operation of the host, the client, host or actor it names */
   record Act(String operation, String subject) {
   }
 
@@ -36,8 +38,17 @@ final class Acts {
     return switch (operation) {
       case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
+      case "retry_messages", "discard_messages", "abort_operation" -> List.of(new Act(operation, actorOf(call)));
       default -> List.of();
     };
+  }
+
+  /** Arguments by name may come in any order. */
+  private static String actorOf(Call call) {
+    Arguments given = call.arguments();
+    return IntStream.range(0, given.size()).filter(i -> given.name(i) == null ? i == 0 : given.name(i).equals("actor"))
+        .mapToObj(given::value).filter(StringValue.class::isInstance).map(name -> ((StringValue) name).value())
+        .findFirst().orElse("");
   }
 
   private static boolean isAct(String operation) {

@@ -1,5 +1,7 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.ActorRepair;
+import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -42,6 +44,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -78,6 +81,7 @@ public final class HostService implements HostOperations {
   private final StandIns standIns;
   private final Backups backups;
   private final Listing listing;
+  private final FailedListing failed;
   private final Supplier<Stats> stats;
   private final HostOverview overview;
   private final boolean alone; // only this host is asked, as other nodes do it
@@ -93,12 +97,14 @@ public final class HostService implements HostOperations {
       Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
-        new Listing(objects, actors, directory, clock), stats, overview, false, Call.NO_DEADLINE, null);
+        new Listing(objects, actors, directory, clock), new FailedListing(actors, directory), stats, overview, false,
+        Call.NO_DEADLINE, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
-      Supplier<Stats> stats, HostOverview overview, boolean alone, long deadlineMs, String session) {
+      FailedListing failed, Supplier<Stats> stats, HostOverview overview, boolean alone, long deadlineMs,
+      String session) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -108,6 +114,7 @@ public final class HostService implements HostOperations {
     this.standIns = standIns;
     this.backups = backups;
     this.listing = listing;
+    this.failed = failed;
     this.stats = stats;
     this.overview = overview;
     this.alone = alone;
@@ -117,14 +124,14 @@ public final class HostService implements HostOperations {
 
   /** The same operations for this host alone. */
   HostService alone() {
-    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, stats,
-        overview, true, deadlineMs, session);
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
+        stats, overview, true, deadlineMs, session);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
-    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, stats,
-        overview, alone, call.deadlineMs(), call.caller().session());
+    return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
+        stats, overview, alone, call.deadlineMs(), call.caller().session());
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -457,6 +464,52 @@ public final class HostService implements HostOperations {
   @Override
   public Future<EndedSession> endSession(String client) {
     return overview.end(client, overview.describe(session));
+  }
+
+  // ---------------------------------------------------------------- actors
+
+  @Override
+  public Future<MessagePage> failedMessages(String prefix, String after, int limit) {
+    requireLimit(limit);
+    return failed.everywhere(new FailedListing.Query(prefix, after, limit));
+  }
+
+  @Override
+  public Future<Integer> retryMessages(String actor, String id) {
+    return repair(actor, own -> own.retry(actor, id), "retry_messages", actor, id);
+  }
+
+  @Override
+  public Future<Integer> discardMessages(String actor, String id, boolean waiting) {
+    return repair(actor, own -> own.discard(actor, id, waiting), "discard_messages", actor, id, waiting);
+  }
+
+  @Override
+  public Future<Optional<String>> abortOperation(String actor) {
+    return repair(actor, own -> own.abort(actor), "abort_operation", actor);
+  }
+
+  /** @throws BadArguments if no actor can have this name */
+  static String typeOfActor(String name) {
+    if (ActorNames.type(name) == null) {
+      throw new BadArguments("'" + HoldfastException.shortened(name) + "' is not the name of an actor; write TYPE/KEY");
+    }
+    return ActorNames.type(name);
+  }
+
+  /** Runs the task at the leader of the actor. */
+  private <T> Future<T> repair(String actor, Function<ActorRepair, Future<T>> task, String operation,
+      Object... arguments) {
+    String type = typeOfActor(actor);
+    if (!directory.decides(actor)) {
+      return alone ? Future.failedFuture(NodeLink.ELSEWHERE) : askOwner(actor, operation, arguments);
+    }
+    ActorTable table = actors.tableOf(actor);
+    if (table == null) {
+      throw new NoSuchObject("'" + HoldfastException.shortened(actor) + "' is no actor: "
+          + actors.classes().missing(type));
+    }
+    return task.apply(new ActorRepair(table));
   }
 
   // ---------------------------------------------------------------- the cluster

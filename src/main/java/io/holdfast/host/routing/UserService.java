@@ -6,9 +6,11 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.session.Session;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
 import io.holdfast.object.HostNotes;
+import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -152,6 +154,35 @@ final class UserService implements HostOperations {
   public Future<EndedSession> endSession(String client) {
     require("end_session", false);
     return host.endSession(client);
+  }
+
+  @Override
+  public Future<MessagePage> failedMessages(String prefix, String after, int limit) {
+    return host.failedMessages(prefix, after, limit).map(page -> new MessagePage(page.messages().stream()
+        .filter(message -> user.may(message.actor(), ActorNames.type(message.actor()), "failed_messages", true))
+        .toList(), page.next()));
+  }
+
+  @Override
+  public Future<Integer> retryMessages(String actor, String id) {
+    return host.retryMessages(permitted(actor, "retry_messages"), id);
+  }
+
+  @Override
+  public Future<Integer> discardMessages(String actor, String id, boolean waiting) {
+    return host.discardMessages(permitted(actor, "discard_messages"), id, waiting);
+  }
+
+  @Override
+  public Future<Optional<String>> abortOperation(String actor) {
+    return host.abortOperation(permitted(actor, "abort_operation"));
+  }
+
+  private String permitted(String actor, String operation) {
+    if (!user.may(actor, HostService.typeOfActor(actor), operation, false)) {
+      throw user.denied(actor, operation);
+    }
+    return actor;
   }
 
   @Override

@@ -7,33 +7,104 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
+import io.holdfast.object.Clock;
+import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What a {@link PendingTask} has if it is a method of an actor. */
 final class ActorTask {
   /** A method that loses its worker so often is taken for the cause. */
   static final int TRIES = 5;
+  /** One loss says nothing: workers are killed for many reasons, and suspects run one after the other. */
+  private static final int LOSSES_OF_SUSPECT = 2;
   /** Of one type that no worker offers. Further ones wait at their actors, and leave the pool to other calls. */
   static final int MOST_WITHOUT_WORKER = 1_000;
   /** The sessions of killed processes end one by one, and each may be given the method first. That is one loss. */
   private static final long ONE_LOSS_MS = 1_000;
   private static final long LONGEST_ASK_MS = 30_000;
 
+  private final ActorTurn turn;
   private final Origin origin;
   private List<ObjectCall> messages = List.of(); // of the present attempt
   private int losses;
   private long lostAtMs;
+  private PoolWorker worker; // null unless one runs it for a caller
+  private int asks; // that it waits for
+  private boolean isCounted; // at that worker
+  private Clock.Timer limit;
+  private WaitLine mourners; // wait until no worker runs it; null if nobody ever did
 
   /** @param origin the operation of the actor */
-  ActorTask(Origin origin) {
+  ActorTask(ActorTurn turn, Origin origin) {
+    this.turn = turn;
     this.origin = origin;
+  }
+
+  ActorTurn turn() {
+    return turn;
+  }
+
+  /** A worker has taken it. */
+  void runsAt(PoolWorker taker) {
+    worker = taker;
+    messages = List.of();
+    asks = 0;
+    count();
+  }
+
+  /** @param timer ends this attempt at the time limit */
+  void limit(Clock.Timer timer) {
+    limit = timer;
+  }
+
+  /** This attempt is over, or nobody waits for it any more. */
+  void stops() {
+    if (isCounted) {
+      worker.count(turn.type(), isSuspect(), -1);
+    }
+    if (limit != null) {
+      limit.stop();
+    }
+    isCounted = false;
+    worker = null;
+    limit = null;
+  }
+
+  /** While it waits for an answer, it leaves its place to others: one of them may be what it has asked. */
+  void asks(int more) {
+    asks = Math.max(0, asks + more);
+    count();
+  }
+
+  private void count() {
+    if (worker != null && isCounted != (asks == 0)) {
+      isCounted = asks == 0;
+      worker.count(turn.type(), isSuspect(), isCounted ? 1 : -1);
+    }
+  }
+
+  boolean isSuspect() {
+    return losses >= LOSSES_OF_SUSPECT;
+  }
+
+  WaitLine mourners(Supplier<WaitLine> opener) {
+    mourners = mourners == null ? opener.get() : mourners;
+    return mourners;
+  }
+
+  /** No worker runs it any more, or nobody cares. */
+  void forgotten() {
+    if (mourners != null) {
+      mourners.look();
+    }
   }
 
   /** Its worker was lost. @return whether it may run again */
   boolean survivesLoss(long nowMs) {
-    if (losses == 0 || nowMs - lostAtMs >= ONE_LOSS_MS) {
+    if (losses == 0 || nowMs - lostAtMs >= ONE_LOSS_MS && !(isSuspect() && asks > 0)) { // or another ran beside it
       losses++;
       lostAtMs = nowMs;
     }

@@ -9,15 +9,16 @@ import java.util.function.Predicate;
  *
  * @param declinedBy the numbers of the workers that offer it, and have found that they cannot run the call
  * @param lacks what the last of them does not have; empty if no worker has declined the call
+ * @param isSuspect whether the call may be what kills workers, so that it must not run beside another such call
  */
-record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
+record Need(Kind kind, String name, Set<Long> declinedBy, String lacks, boolean isSuspect) {
   enum Kind { FUNCTION, CLASS, CODE, ACTOR }
 
   /** That the worker accepts functions by value. */
   static final Need CODE = new Need(Kind.CODE, "");
 
   Need(Kind kind, String name) {
-    this(kind, name, Set.of(), "");
+    this(kind, name, Set.of(), "", false);
   }
 
   static Need function(String name) {
@@ -43,7 +44,11 @@ record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
 
   /** The same as workers offer it. */
   Need offer() {
-    return wasDeclined() ? new Need(kind, name) : this;
+    return wasDeclined() || isSuspect ? new Need(kind, name) : this;
+  }
+
+  Need suspected() {
+    return new Need(kind, name, declinedBy, lacks, true);
   }
 
   /** The same without this worker. @param isAttached the others are forgotten, because workers come and go */
@@ -51,6 +56,6 @@ record Need(Kind kind, String name, Set<Long> declinedBy, String lacks) {
     Set<Long> all = new HashSet<>(declinedBy);
     all.removeIf(isAttached.negate());
     all.add(worker);
-    return new Need(kind, name, Set.copyOf(all), what);
+    return new Need(kind, name, Set.copyOf(all), what, isSuspect);
   }
 }

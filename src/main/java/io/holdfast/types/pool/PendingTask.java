@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
-import java.util.List;
 import java.util.Optional;
 
 /** A call for a worker, for as long as its caller waits. */
@@ -118,7 +117,7 @@ final class PendingTask {
     taker = session;
     attempts++;
     if (actor != null) {
-      actor.sends(List.of());
+      actor.runsAt(by);
     }
     return form.of(attempts, deadlineMs == Call.NO_DEADLINE ? Optional.empty()
         : Optional.of(Math.max(1, deadlineMs - nowMs)));
@@ -147,6 +146,11 @@ final class PendingTask {
     giveBack();
     need = narrower;
     declinedAtMs = nowMs;
+  }
+
+  /** From now on it runs beside no other suspect. */
+  void suspect() {
+    need = need.suspected();
   }
 
   long declinedAtMs() {

@@ -76,6 +76,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private long patienceMs;
   private final TaskBoard tasks;
   private final Workforce workers = new Workforce();
+  private final LatestMethods methods = new LatestMethods();
   private final Set<String> takers = new HashSet<>(); // sessions that have taken calls
   private long over; // calls that were answered or given up
   private HandOut latest; // what the last take was given
@@ -191,12 +192,18 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     tasks.requireRoom(task.weight());
     Future<T> answer = task.caller().park(Wait.forever(), task::isOver, () -> null, () -> {
       end(task);
+      if (task.actor() != null) {
+        methods.remove(task);
+      }
       return reader.apply(task);
     }, () -> giveUp(task));
     if (task.runsOnce()) {
       mayRunElsewhere();
     }
     tasks.add(task);
+    if (task.actor() != null) {
+      methods.add(task);
+    }
     workers.wakeFor(task);
     return answer.recover(why -> Future.failedFuture(task.isOver() ? why : task.told((HoldfastException) why)));
   }
@@ -214,6 +221,11 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     end(task);
     if (task.isTaken()) {
       task.worker().abandon(task.id());
+    }
+    if (task.actor() != null && task.isTaken() && !task.isOver()) {
+      methods.abandon(task);
+    } else if (task.actor() != null) {
+      methods.remove(task);
     }
   }
 
@@ -333,6 +345,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     } else if (task != null) {
       task.answer(answer);
     } else if (worker.wasAbandoned(answer.id())) { // otherwise it was answered before, or another worker runs it now
+      methods.answered(answer.id());
       forgetUnwanted(worker, answer);
     }
   }
@@ -359,10 +372,25 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       weight += task.weight();
       given.tasks.add(task);
       all.add(tasks.take(task, worker, session, nowMs()));
+      limitTime(task);
     }
     latest = given;
     commit(new TasksTaken(worker.number(), given.tasks.stream().map(PendingTask::id).toList()));
     return all;
+  }
+
+  private void limitTime(PendingTask task) {
+    ActorTurn turn = task.actor() == null ? null : task.actor().turn();
+    if (turn != null && turn.timeLimitMs().isPresent()) {
+      task.actor().limit(after(turn.timeLimitMs().get(), () -> {
+        if (task.isTaken() && !task.isOver()) {
+          task.worker().abandon(task.id());
+          task.fail(new Failed("holdfast.Timeout", turn.type() + "." + turn.method() + " took longer than "
+              + turn.timeLimitMs().get() + " ms at the worker " + task.worker().name() + ", the time limit of its "
+              + "class, and had no effect; make it faster, or raise the limit"));
+        }
+      }));
+    }
   }
 
   /** Whoever was to get them cannot receive them. */
@@ -396,7 +424,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   // ---------------------------------------------------------------- actors
 
   @Override
-  public Future<Void> offerActor(String type, String id, HostedClass described) {
+  public Future<Void> offerActor(String type, String id, HostedClass described, Optional<ActorRules> rules) {
     PoolWorker worker = staying(id);
     Map<String, HostedClass> own = new HashMap<>(worker.actors());
     own.put(type, described);
@@ -407,8 +435,11 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     }
     commit(new ActorOffered(worker.number(), type, described));
     worker.lookForWork();
-    DictValue all = (DictValue) JavaValues.toValue(workers.actors());
-    return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(all), published -> {
+    DictValue ofAllWorkers = (DictValue) JavaValues.toValue(workers.actors().get(type));
+    Map<Value, Value> offer = new LinkedHashMap<>(ofAllWorkers.entries());
+    rules.ifPresent(given -> offer.put(Value.of(ActorRules.KEY), JavaValues.toValue(given)));
+    DictValue entry = DictValue.of(type, new DictValue(offer));
+    return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(entry), published -> {
       if (published.failed()) {
         throw Call.errorOf(published.cause());
       }
@@ -432,11 +463,25 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     } else if (tasks.waiting(need::equals) >= ActorTask.MOST_WITHOUT_WORKER && !workers.offers(need)) {
       throw new Unavailable(ActorTask.MOST_WITHOUT_WORKER + " calls wait for " + need.missing() + ", the limit; "
           + HOW_TO_ATTACH);
+    } else if (tasks.isHalf(tasks.waiting(need::equals))) {
+      throw new Unavailable("the calls that wait for " + need.missing() + " take half of the pool, and the rest is for "
+          + "others; try again later");
     }
     long id = newToken();
     return ask(task(id, need, ActorTask.TRIES, weight(args, named) + Weight.of(turn.state(), mostBytes),
         (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named))
-        .of(new ActorTask(originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
+        .of(new ActorTask(turn, originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
+  }
+
+  @Override
+  public Future<Optional<String>> actorWorker(String type, String key, Wait wait) {
+    PendingTask task = methods.running(type, key);
+    if (task == null) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    Optional<String> name = Optional.of(task.worker().name());
+    return task.actor().mourners(this::openOnLook)
+        .enterOr(wait, () -> methods.running(type, key) != task, () -> name, Optional::empty);
   }
 
   @Override
@@ -447,9 +492,15 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
 
   @Override
   public Future<ActorReply> actorAsks(String worker, long task, ObjectCall question) {
-    CallData call = takenActor(worker, task).question(question, nowMs());
-    return awaitHost(host -> host.read(call), answer -> answer.failed() ? ActorReply.of(Call.errorOf(answer.cause()))
-        : new ActorReply(answer.result(), "", "", ""));
+    ActorTask method = takenActor(worker, task);
+    CallData call = method.question(question, nowMs());
+    Future<ActorReply> reply = awaitHost(host -> host.read(call), answer -> {
+      method.asks(-1);
+      return answer.failed() ? ActorReply.of(Call.errorOf(answer.cause()))
+          : new ActorReply(answer.result(), "", "", "");
+    });
+    method.asks(1);
+    return reply;
   }
 
   private ActorTask takenActor(String worker, long id) {
@@ -467,6 +518,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     workers.all().stream().filter(worker -> worker.isOf(session)).forEach(this::detach);
     if (takers.remove(session)) {
       tasks.taken(task -> task.isTakenBy(session)).forEach(this::lose);
+      methods.lost(task -> task.isTakenBy(session));
     }
   }
 
@@ -475,6 +527,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     worker.leave();
     commit(new WorkerLost(worker.number()));
     tasks.taken(task -> task.worker() == worker).forEach(this::lose);
+    methods.lost(task -> task.worker() == worker);
   }
 
   /** It gets no more calls. */
@@ -505,6 +558,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     tasks.takeBack(task);
     task.lose();
     if (task.actor() != null ? task.actor().survivesLoss(nowMs()) : task.need() != null && task.mayRunAgain()) {
+      if (task.actor() != null && task.actor().isSuspect()) {
+        task.suspect();
+      }
       tasks.queue(task);
       workers.wakeAll();
     } else if (task.actor() != null) {

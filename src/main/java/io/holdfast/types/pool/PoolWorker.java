@@ -26,6 +26,8 @@ final class PoolWorker {
   private static final int MOST_ABANDONED = 10_000;
   private static final int MOST_THREADS = 1_000;
   private static final int LONGEST_NAME = 255;
+  /** Methods of one type of actors at a time, so that slow ones leave threads to the other types. */
+  private static final int MOST_OF_TYPE = 256;
 
   private final WorkerAttached attached;
   private final Set<Need> offers = new HashSet<>();
@@ -36,6 +38,8 @@ final class PoolWorker {
   private final WaitLine mourners;
   private final WaitLine farewell;
   private final Set<Long> abandoned = new LinkedHashSet<>(); // calls that it runs and nobody waits for
+  private final Map<String, Integer> methods = new HashMap<>(); // that it runs, by the type of their actors
+  private int suspects;
   private int running;
   private boolean leaving;
   private boolean gone;
@@ -116,6 +120,21 @@ final class PoolWorker {
 
   boolean offers(Need need) {
     return offers.contains(need.offer()) && !need.declinedBy().contains(number());
+  }
+
+  /** Whether it offers that, and has room for such a call now. */
+  boolean mayTake(Need need) {
+    return offers(need) && (need.kind() != Need.Kind.ACTOR
+        || methods.getOrDefault(need.name(), 0) < MOST_OF_TYPE && !(need.isSuspect() && suspects > 0));
+  }
+
+  /** It runs one more method of an actor, or one less. */
+  void count(String type, boolean isSuspect, int more) {
+    suspects += isSuspect ? more : 0;
+    int now = methods.merge(type, more, Integer::sum);
+    if (more < 0 && (isSuspect || now == MOST_OF_TYPE - 1)) {
+      any.takers().look();
+    }
   }
 
   /** Those who wait for whatever comes. */

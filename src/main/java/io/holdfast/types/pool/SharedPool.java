@@ -86,14 +86,24 @@ public interface SharedPool<V> {
       Wait wait, @Default("\"\"") String thread);
 
   @Operation(value = "Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts "
-      + "use only the pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached.",
-      grows = true)
-  Future<Void> offerActor(String type, String worker, HostedClass described);
+      + "use only the pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with "
+      + "ObjectGone if the worker is not attached.", grows = true)
+  Future<Void> offerActor(String type, String worker, HostedClass described,
+      @Default("null") Optional<ActorRules> rules);
+
+  /** Offers a class that is told of every refusal, and has no time limit. */
+  default Future<Void> offerActor(String type, String worker, HostedClass described) {
+    return offerActor(type, worker, described, Optional.empty());
+  }
 
   @Operation(value = "For hosts: has a worker run a method of an actor with this state, and returns what it wants to "
       + "change. Stores nothing. With 'waits', it waits while no worker offers the type.", grows = true)
   Future<ActorOutcome<V>> act(ActorTurn turn, @Default("[]") List<V> args, @Default("{}") Map<String, V> named,
       @Default("true") boolean waits);
+
+  @Operation(value = "For hosts: waits until no worker runs the latest method of an actor, also one that nobody waits "
+      + "for any more. Returns null then; the name of the worker if the wait ends first.", reads = true)
+  Future<Optional<String>> actorWorker(String type, String key, Wait wait);
 
   @Operation(value = "Hands in all messages of the method of an actor that this session has taken, before its answer. "
       + "A user needs the permission for each of them. Fails with Cancelled if nobody waits for the method.",

@@ -60,6 +60,11 @@ final class TaskBoard {
     }
   }
 
+  /** Whether so many calls take half of the room. */
+  boolean isHalf(int calls) {
+    return calls > mostCalls / 2;
+  }
+
   int waiting() {
     return unanswered - taken.size();
   }
@@ -124,7 +129,7 @@ final class TaskBoard {
     }
     for (Map.Entry<Need, TreeMap<Long, PendingTask>> each : waiting.entrySet()) {
       PendingTask first = each.getValue().firstEntry().getValue();
-      if ((oldest == null || first.id() < oldest.id()) && worker.offers(each.getKey())) {
+      if ((oldest == null || first.id() < oldest.id()) && worker.mayTake(each.getKey())) {
         oldest = first;
       }
     }
@@ -144,6 +149,9 @@ final class TaskBoard {
   void takeBack(PendingTask task) {
     taken.remove(task.id());
     task.worker().running(-1);
+    if (task.actor() != null) {
+      task.actor().stops();
+    }
   }
 
   /** Null when the worker runs no such call. */

@@ -115,7 +115,7 @@ final class Workforce {
       return;
     }
     for (PoolWorker worker : byDigest.values()) {
-      if (!worker.takers().isEmpty() && worker.offers(task.need())) {
+      if (!worker.takers().isEmpty() && worker.mayTake(task.need())) {
         byDigest.remove(worker.digest());
         byDigest.put(worker.digest(), worker);
         worker.lookForWork();

@@ -90,6 +90,27 @@ function pauseOrResume(subject, paused, may, run, effects) {
   };
 }
 
+/**
+ * Ends the operation of an actor. The permission goes by the actor, so the host is left to refuse.
+ *
+ * @param {string} actor
+ */
+export function abort(actor) {
+  return {
+    verb: 'Abort',
+    question: html`Abort the operation of <${ObjectName} name=${actor} />?`,
+    effects: ['It has no effect, and its call fails. The actor keeps its state, and goes on with the next call.',
+      'The code itself is not interrupted.'],
+    run: async () => {
+      if (await callHost('abort_operation', { actor }) === null) {
+        throw new Error('It has finished meanwhile.');
+      }
+    },
+    done: html`<${ObjectName} name=${actor} /> goes on.`,
+    may: true,
+  };
+}
+
 /** Removes an object with all that it contains. */
 export function drop(name, waits, may) {
   return {

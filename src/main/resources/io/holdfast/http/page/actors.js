@@ -1,4 +1,5 @@
 /** Actors by type. There may be millions, so no part of this is about a single one. */
+import { failedAddress } from './failed.js';
 import { html } from './preact.js';
 import { Name, plain } from './names.js';
 import { duration, number } from './words.js';
@@ -9,7 +10,9 @@ function Note({ label, event: { text } }) {
   return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
 }
 
-function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed, last_failure: failure } }) {
+function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: counted, kept,
+  last_failure: failure } }) {
+  const failed = kept || (failure ? counted : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
     <tbody>
@@ -23,6 +26,8 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
       </tr>
       ${isLate && html`<${Note} label=${`Longest wait, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
+      ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">
+        <a href=${failedAddress(`${type}/`)}>List, retry or discard them</a></td></tr>`}
     </tbody>`;
 }
 

@@ -1,8 +1,11 @@
-/** The address says what the page shows, so people can send it to each other: #object/NAME, #client/ID, #find/TEXT. */
+/**
+ * The address says what the page shows, so people can send it to each other: #object/NAME, #client/ID, #find/TEXT,
+ * #failed/ACTORS.
+ */
 import { useEffect, useState } from './preact.js';
 
 function current() {
-  const [, kind, name] = /^#(object|client|find)\/(.*)$/s.exec(location.hash) ?? [null, 'overview', ''];
+  const [, kind, name] = /^#(object|client|find|failed)\/(.*)$/s.exec(location.hash) ?? [null, 'overview', ''];
   try {
     return { kind, name: decodeURIComponent(name) };
   } catch {

@@ -28,6 +28,7 @@ function oneThing({ reason, objects, clients }, names) {
     case 'missing_party': return `Somebody is missing at ${what}`;
     case 'refuses_writes': return 'The host refuses to write';
     case 'partitions_stopped': return 'A part of the cluster is stopped';
+    case 'actor_hangs': return `${what} hangs`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
     case 'no_class': return 'The host lacks the right class for some objects';

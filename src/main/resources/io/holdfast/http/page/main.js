@@ -4,6 +4,7 @@ import { Actors } from './actors.js';
 import { lookFor, useAddress } from './address.js';
 import { ClientPanel } from './client.js';
 import { Clients } from './clients.js';
+import { FailedPanel } from './failed.js';
 import { Found } from './find.js';
 import { Headline } from './headline.js';
 import { Held } from './held.js';
@@ -122,6 +123,8 @@ function Page({ me, onSignedOut }) {
         overview=${overview} me=${me} onClose=${onClose} />`}
       ${address.kind === 'client' && html`<${ClientPanel} key=${address.name} client=${address.name} names=${names}
         overview=${overview} me=${me} onClose=${onClose} />`}
+      ${address.kind === 'failed' && html`<${FailedPanel} key=${address.name} actors=${address.name}
+        time=${overview.time} onClose=${onClose} />`}
       ${asked && html`<${Question} action=${asked} onDone=${onDone} onClose=${() => setAsked(null)} />`}
       <p class="notice" role="status">${notice}</p>
     <//>`;

@@ -1,7 +1,8 @@
 /** One object: who holds it and who waits, what it says about itself, and what this user may do with it. */
 import { Acts } from './act.js';
-import { drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
+import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
 import { Dialog } from './dialog.js';
+import { failedAddress } from './failed.js';
 import { Jobs } from './jobs.js';
 import { ObjectName, Sentence } from './names.js';
 import { useObject } from './object-news.js';
@@ -47,8 +48,9 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
   const troubles = overview.stuck.filter(({ objects }) => objects.includes(name));
   const showsJobs = object?.type === 'schedule' && may.has('jobs');
   const actions = object ? [
-    ...(who?.holders ?? []).filter(({ kind }) => kind !== 'job')
+    ...(who?.holders ?? []).filter(({ kind }) => kind !== 'job' && kind !== 'operation')
       .slice(0, MOST_ENDS).map(({ client }) => endSession(client, overview, names, me)),
+    ...who?.holders[0]?.kind === 'operation' ? [abort(name)] : [],
     ...about && QUEUES.has(object.type) ? [pauseQueue(name, about.paused, may)] : [],
     ...about?.dead_letters ? [requeueDeadLetters(name, about.dead_letters, may.has('requeue_dead_letters'))] : [],
     drop(name, who?.waits, may.has('drop')),
@@ -68,6 +70,8 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
       ${who && html`<${Waiting} who=${who} />`}
       ${about && html`<${Details} about=${about} />`}
+      ${about?.outbox + (about?.failed ?? 0) > 0
+        && html`<p><a href=${failedAddress(name)}>Its messages that have failed or wait</a></p>`}
       ${may?.has('facts') && html`<${Facts} facts=${facts} />`}
       ${object && html`<${Operations} operations=${object.operations} />`}
       <div class="foot"><${Acts} actions=${actions} /></div>

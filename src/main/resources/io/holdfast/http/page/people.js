@@ -11,7 +11,7 @@ function Client({ client, name }) {
 }
 
 function details({ holder, kind, shares, lease_left_ms: lease, token, silent_ms: silent }, address) {
-  return [
+  return kind === 'operation' ? 'the operation that it runs' : [
     address && `from ${address}`,
     holder,
     silent !== null && `last call ${duration(silent)} ago`,

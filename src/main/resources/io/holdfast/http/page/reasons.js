@@ -1,7 +1,13 @@
 /** The host tells of actors, classes and losses with the reasons of other things: old clients know no more. */
 
-/** The reason, or `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped` or `failed`. */
-export function reasonOf({ reason, objects, text }, { nodes, losses }) {
+/**
+ * The reason, or `actor_hangs`, `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped` or
+ * `failed`.
+ */
+export function reasonOf({ reason, objects, text }, { nodes, losses, actors }) {
+  if (actors.some(({ stalls }) => stalls.some(({ actor }) => actor === objects[0]))) {
+    return 'actor_hangs';
+  }
   const loss = reason === 'dead_letters'
     && losses.find(({ object, latest }) => object === objects[0] && text.endsWith(latest));
   if (loss) {

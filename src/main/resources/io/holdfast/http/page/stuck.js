@@ -1,6 +1,6 @@
 /** What is stuck: a sentence each, and what can be done about it. */
 import { Act, Missing } from './act.js';
-import { endSession } from './actions.js';
+import { abort, endSession } from './actions.js';
 import { html } from './preact.js';
 import { Name, ObjectName, Sentence, calledOr, objectAddress } from './names.js';
 import { reasonOf } from './reasons.js';
@@ -15,6 +15,7 @@ const LABELS = {
   dead_letters: 'dead letters',
   missing_party: 'somebody is missing',
   refuses_writes: 'no writes',
+  actor_hangs: 'hangs',
   actors_wait: 'not delivered',
   actors_failed: 'since it failed',
   no_class: 'no class',
@@ -30,7 +31,10 @@ const SUBJECTS = {
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
-function remedies({ reason, clients }, overview, names, me) {
+function remedies({ objects, clients }, reason, overview, names, me) {
+  if (reason === 'actor_hangs') {
+    return [abort(objects[0])];
+  }
   return HOLDERS.has(reason) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];
 }
 
@@ -46,8 +50,8 @@ export function Stuck({ overview, names, me }) {
   if (!overview.stuck.length) {
     return null;
   }
-  const actions = overview.stuck.map(trouble => remedies(trouble, overview, names, me));
   const reasons = overview.stuck.map(trouble => reasonOf(trouble, overview));
+  const actions = overview.stuck.map((trouble, at) => remedies(trouble, reasons[at], overview, names, me));
   return html`
     <section aria-label="What is stuck, and why">
       <ul class="reasons">${overview.stuck.map((trouble, at) => html`

@@ -92,6 +92,14 @@ class AuditLogTest {
   }
 
   @Test
+  void whatIsDoneToTheMessagesAndOperationsOfActorsIsLogged() {
+    List<String> acts = List.of("retry_messages", "discard_messages", "abort_operation");
+    acts.forEach(act -> done("", act, Value.of("order/42")));
+    assertThat(lines()).isEqualTo(acts.stream().map(act -> WHO + "called " + act + " on 'order/42' through bridge")
+        .toList());
+  }
+
+  @Test
   void codeInTheHostIsLoggedAtEachOfItsEntrances() {
     Vertx vertx = Vertx.vertx();
     try {

@@ -1,0 +1,173 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageFailed;
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ReminderCall.Retry;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.MessagePage;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What an operator does with the actors of one table: lists, retries and discards their failed and waiting messages,
+ * and aborts operations. Callable from any thread; the futures complete on any.
+ */
+@ApiStatus.Internal
+public final class ActorRepair {
+  /** Before its name, in the id of a reminder that waits. */
+  private static final String REMINDER = "reminder:";
+  /** Loaded for one page. */
+  private static final int MOST_ACTORS = 100;
+  private static final MessagePage NOTHING = new MessagePage(List.of(), Optional.empty());
+
+  private final ActorTable table;
+
+  public ActorRepair(ActorTable table) {
+    this.table = table;
+  }
+
+  /** Of one actor: what has an id, or all. */
+  private record Chosen(List<MessageFailed> failed, List<MessageRelay.Message> messages, List<Retry> reminders) {
+    /** @param waiting whether an empty id also means what waits */
+    static Chosen of(LoadedActor actor, String id, boolean waiting) {
+      ActorData data = actor.object().data();
+      Predicate<Object> hasId = own -> id.equals(own.toString());
+      Predicate<Object> waits = hasId.or(own -> id.isEmpty() && waiting);
+      return new Chosen(data.failed().stream().filter(one -> id.isEmpty() || hasId.test(one.number())).toList(),
+          actor.cell.shard.table().relay().waiting(actor.cell, data.outbox()).stream()
+              .filter(message -> waits.test(message.fact.number())).toList(),
+          actor.cell.retries.values().stream().filter(retry -> waits.test(REMINDER + retry.due().name())
+              && retry.due().equals(data.reminders().get(retry.due().name()))).toList());
+    }
+
+    /** The reminders begin anew, if they are still there. */
+    void endPauses(ActorCell cell) {
+      Map<String, Retry> others = new HashMap<>(cell.retries);
+      others.values().removeAll(reminders);
+      cell.shard.retry(cell, others);
+      cell.shard.planReminder(cell);
+    }
+
+    int size() {
+      return failed.size() + messages.size() + reminders.size();
+    }
+  }
+
+  // ---------------------------------------------------------------- listing
+
+  /** @param after the {@link FailedMessage#position} behind which the page begins */
+  public Future<MessagePage> list(String prefix, String after, int limit) {
+    String actor = after.indexOf('\0') < 0 ? after : after.substring(0, after.indexOf('\0'));
+    String from = actor.compareTo(prefix) > 0 ? actor : prefix;
+    TreeSet<String> names = new TreeSet<>();
+    Consumer<String> note = name -> {
+      if (name.startsWith(prefix) && name.compareTo(from) >= 0 && names.add(name) && names.size() > MOST_ACTORS + 1) {
+        names.pollLast();
+      }
+    };
+    Stream.of(table.totals().failed.navigableKeySet(), table.retrying())
+        .forEach(sorted -> sorted.tailSet(from).stream().limit(MOST_ACTORS + 1).forEach(note));
+    table.relay().sendersThatWait(note);
+    boolean hasMore = names.size() > MOST_ACTORS;
+    List<Future<MessagePage>> pages = names.stream().limit(MOST_ACTORS).map(name -> table.withActor(name, NOTHING,
+        loaded -> loaded.runtime.lastKept().map(page(loaded, after, limit)))).toList();
+    MessagePage end = new MessagePage(List.of(), hasMore ? Optional.of(names.last() + '\0') : Optional.empty());
+    return Future.all(pages).map(all -> MessagePage.merge(
+        Stream.concat(pages.stream().map(Future::result), Stream.of(end)).toList(), limit));
+  }
+
+  private MessagePage page(LoadedActor actor, String after, int limit) {
+    Chosen all = Chosen.of(actor, "", true);
+    long wallMs = actor.clock().wallMs();
+    List<FailedMessage> shown = new ArrayList<>();
+    all.failed.forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false,
+        one.reminder(), one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
+    all.messages.forEach(message -> shown.add(table.relay().shown(message)));
+    for (Retry retry : all.reminders) {
+      Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
+      shown.add(new FailedMessage(actor.name(), REMINDER + retry.due().name(), true, why.reminder(), why.call(),
+          Math.max(0, wallMs - retry.due().atMs()), 0, why.error(), why.stack()));
+    }
+    shown.removeIf(message -> message.position().compareTo(after) <= 0);
+    return MessagePage.merge(List.of(new MessagePage(shown, Optional.empty())), limit);
+  }
+
+  // ---------------------------------------------------------------- mending
+
+  /** A failed reminder comes back as a message to its actor. @param id empty for all @return how many */
+  public Future<Integer> retry(String name, String id) {
+    return table.withActor(name, 0, actor -> inTurn(actor, () -> {
+      Chosen chosen = Chosen.of(actor, id, true);
+      actor.object().retry(chosen.failed,
+          chosen.failed.stream().map(one -> Effects.message(one.call(), one.toActor())).toList());
+      table.relay().retry(chosen.messages);
+      chosen.endPauses(actor.cell);
+      return chosen.size();
+    }));
+  }
+
+  /** @param id empty for all that have failed, and with {@code waiting} also all that wait @return how many */
+  public Future<Integer> discard(String name, String id, boolean waiting) {
+    return table.withActor(name, List.<MessageRelay.Message>of(), actor ->
+        table.relay().withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
+        table.withActor(name, 0, actor -> inTurn(actor, () -> {
+          Chosen chosen = Chosen.of(actor, id, waiting);
+          Set<Long> there = actor.object().data().outbox().stream().map(MessageSent::number)
+              .collect(Collectors.toSet());
+          List<MessageSent> messages = stopped.stream().map(message -> message.fact)
+              .filter(message -> there.contains(message.number())).toList();
+          actor.object().discard(chosen.failed, messages, chosen.reminders.stream().map(Retry::due).toList());
+          chosen.endPauses(actor.cell);
+          return chosen.failed.size() + messages.size() + chosen.reminders.size();
+        })).andThen(done -> table.relay().endWithdrawal(stopped, done.succeeded())));
+  }
+
+  /** @param change throws only before it has committed anything */
+  private Future<Integer> inTurn(LoadedActor actor, Supplier<Integer> change) {
+    RunningOperation running = actor.object().awaited();
+    if (running != null && running.ageMs() >= StallWatch.NOTABLE_MS) {
+      throw new Unavailable("'" + actor.name() + "' runs " + running.label() + ", and changes nothing else meanwhile; "
+          + "try again later, or end that with 'holdfast abort'");
+    }
+    Promise<Integer> count = Promise.promise();
+    return actor.runtime.inKeptTurn(() -> {
+      try {
+        String refusal = table.journal().refusal(true);
+        if (refusal != null) {
+          throw new Unavailable("'" + actor.name() + "' was not changed: " + refusal);
+        }
+        count.complete(change.get());
+      } catch (HoldfastException refused) {
+        count.fail(refused);
+      }
+    }).compose(kept -> count.future().isComplete() ? count.future() : Future.failedFuture(actor.runtime.whyEnded()));
+  }
+
+  /**
+   * Spares an operation that has just begun: the one that was meant has finished then, or this call is a repeat.
+   *
+   * @return the operation; empty if none has run for a second
+   */
+  public Future<Optional<String>> abort(String name) {
+    return table.withActor(name, Optional.empty(), actor -> {
+      RunningOperation running = actor.object().awaited();
+      boolean hasEnded = running != null && running.ageMs() >= StallWatch.NOTABLE_MS && running.abort();
+      return Future.succeededFuture(hasEnded ? Optional.of(running.call.operation()) : Optional.empty());
+    });
+  }
+}

@@ -1,0 +1,88 @@
+package io.holdfast.actor;
+
+import io.holdfast.model.SharedType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * Gives each operation of one loaded actor an instance of its own. A callback that outlives its operation has nothing
+ * but its {@code this} by which it could be told from the operation that runs by then.
+ *
+ * <p>The instance is a shallow copy of the one before: that is cheap, and fields such as caches stay. But an object in
+ * a field may refer back to the earlier instance, as a lambda does. Then the factory makes the next one.
+ */
+final class Instances {
+  /** The fields in which objects of a class may have other objects. Null if they cannot be read. */
+  private static final ClassValue<Field[]> REFERENCES = new ClassValue<>() {
+    @Override
+    protected Field[] computeValue(Class<?> type) {
+      Field[] fields = fieldsOf(type).toArray(Field[]::new);
+      return Arrays.stream(fields).allMatch(Field::trySetAccessible) ? fields : null;
+    }
+  };
+  private static final ClassValue<Boolean> REFERS_TO_ACTOR = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return fieldsOf(type).map(Field::getType)
+          .anyMatch(held -> Actor.class.isAssignableFrom(held) || held.isAnnotationPresent(SharedType.class));
+    }
+  };
+
+  private volatile Actor<?> made; // by the factory; what its constructor has set up may refer to it in any way
+  private volatile Actor<?> latest; // null before the first operation, and after a failure
+  private InstanceFields fields;
+
+  private static Stream<Field> fieldsOf(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, each -> each != null && each != Actor.class, Class::getSuperclass)
+        .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive());
+  }
+
+  /** The instance for the next operation. Throws what the factory throws. */
+  Actor<?> next(ActorClass code, ActorObject owner) {
+    if (latest != null && canCopy(latest)) {
+      latest = latest.shallowCopy();
+      return latest;
+    }
+    forget();
+    Actor<?> fresh = code.newInstance();
+    fresh.belongTo(owner);
+    fields = new InstanceFields(fresh, code::newInstance);
+    made = fresh;
+    latest = canCopy(fresh) ? fresh.shallowCopy() : fresh;
+    return latest;
+  }
+
+  /** Of the latest instance. */
+  InstanceFields fields() {
+    return fields;
+  }
+
+  private static boolean canCopy(Actor<?> instance) {
+    Field[] all = REFERENCES.get(instance.getClass());
+    try {
+      for (int i = 0; all != null && i < all.length; i++) {
+        Object held = all[i].get(instance);
+        if (held == instance || held != null && REFERS_TO_ACTOR.get(held.getClass())) {
+          return false;
+        }
+      }
+      return all != null;
+    } catch (IllegalAccessException | LinkageError unknown) { // a library's field may be of a class that is not there
+      return false;
+    }
+  }
+
+  /** Whether code of this instance belongs to the latest operation. Callable from any thread. */
+  boolean isCurrent(Actor<?> instance) {
+    return instance == latest || instance == made;
+  }
+
+  /** An operation has failed, and may have left the fields half changed. */
+  void forget() {
+    made = null;
+    latest = null;
+  }
+}

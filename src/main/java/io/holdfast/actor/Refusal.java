@@ -1,0 +1,96 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageFailed;
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.types.pool.ActorReply;
+import io.holdfast.value.Value;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * A message that its target has refused, or a reminder whose operation has failed.
+ *
+ * @param reminder its name; empty for a message
+ * @param repeats whether it is a reminder that comes again
+ * @param error as the operator reads it
+ */
+record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, boolean repeats, String error,
+    String stack) {
+  /** The frames from here on are the host's, and the same in every stack. */
+  private static final Pattern OF_HOST = Pattern.compile("(?m)^\\s+at io\\.holdfast\\.(?:model\\.OperationModel|"
+      + "actor\\.ActorObject)\\..*\\R?(?:\\s+at .*\\R?)*");
+  private static final int REPLY = 3; // the place of the error among the arguments of a notice
+
+  static Refusal of(MessageSent message, HoldfastException why) {
+    return new Refusal(message.call(), message.toActor(), Optional.empty(), false, ActorObject.shown(why),
+        stackOf(why));
+  }
+
+  static Refusal of(String actor, ReminderSet due, HoldfastException why) {
+    return new Refusal(new ObjectCall(actor, due.op(), due.args()), true, Optional.of(due.name()), due.everyMs() > 0,
+        ActorObject.shown(why), stackOf(why));
+  }
+
+  static String stackOf(HoldfastException error) {
+    return error instanceof Failed failed ? OF_HOST.matcher(failed.remoteStack()).replaceAll("").strip() : "";
+  }
+
+  /** The same after {@code refused} has thrown something else than it was given. */
+  Refusal then(HoldfastException thrown) {
+    return new Refusal(call, toActor, reminder, repeats,
+        error + ". Then its refused() failed: " + ActorObject.shown(thrown), (stack + "\n" + stackOf(thrown)).strip());
+  }
+
+  /** A reminder that fails again and again is kept once, with a count. */
+  MessageFailed fact(ActorData data, long number, long wallMs) {
+    MessageFailed earlier = !repeats ? null : data.failed().stream()
+        .filter(kept -> kept.reminder().equals(reminder) && kept.call().equals(call)).findAny().orElse(null);
+    return new MessageFailed(earlier == null ? number : earlier.number(), call.object(), call.op(), call.args(),
+        toActor, reminder, wallMs, earlier == null ? 1 : earlier.times() + 1, error, stack);
+  }
+
+  String sentence(String actor) {
+    return "'" + actor + "' has called " + call.object() + "." + call.op() + ", which failed: " + error;
+  }
+
+  // ---------------------------------------------------------------- for code in workers
+
+  /**
+   * The message by which an actor tells itself of this: no turn that stores a refusal can wait for a worker. The worker
+   * reads the first four arguments.
+   */
+  MessageSent notice(String actor, HoldfastException why) {
+    Function<Value, MessageSent> with = args -> new MessageSent(0, ObjectCall.of(actor, WorkerTurn.REFUSED,
+        call.object(), call.op(), args, ActorReply.of(why), new Rest(toActor, reminder, repeats, stack)), false);
+    try {
+      MessageSent whole = with.apply(call.args());
+      ActorObject.STORED.facts().encode(whole);
+      return whole;
+    } catch (RuntimeException nestedTooDeep) {
+      return with.apply(Value.list());
+    }
+  }
+
+  private record Rest(boolean toActor, Optional<String> reminder, boolean repeats, String stack) {
+  }
+
+  /** What a {@link #notice} was about, when {@code refused} has raised. */
+  static Refusal inNotice(ObjectCall notice, HoldfastException raised) {
+    Arguments parts = Arguments.of(notice.args());
+    ActorReply reply = JavaValues.toJava(parts.value(REPLY), ActorReply.class);
+    Rest rest = parts.size() > REPLY + 1 ? JavaValues.toJava(parts.value(REPLY + 1), Rest.class)
+        : new Rest(false, Optional.empty(), false, ""); // version 0.3 has written it
+    Refusal first = new Refusal(new ObjectCall(JavaValues.toJava(parts.value(0), String.class),
+        JavaValues.toJava(parts.value(1), String.class), parts.value(2)), rest.toActor, rest.reminder, rest.repeats,
+        ActorObject.shown(reply.code() + ": " + (reply.type().isEmpty() ? "" : reply.type() + ": ") + reply.message()),
+        rest.stack);
+    return raised.getMessage().equals(reply.message()) ? first : first.then(raised);
+  }
+}

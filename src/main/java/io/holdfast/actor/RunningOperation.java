@@ -1,0 +1,127 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ClientId;
+import io.holdfast.object.Clock;
+import io.holdfast.object.UserObject;
+import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.Who;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An operation of an actor that has begun. On the loop of that actor, unless a method says otherwise. */
+final class RunningOperation {
+  /** The type of the error of a message or a reminder that was aborted. */
+  static final String ABORTED = "Aborted";
+  private static final int MOST_NAMED = 3;
+
+  final LoadedActor home;
+  final Call call;
+  final long beganMs;
+  WorkerTurn inWorker; // null if the code is in the host
+  boolean isLogged;
+  volatile boolean isOver;
+  private Promise<Object> outcome; // null until it is awaited
+  private Clock.Timer limit;
+
+  RunningOperation(LoadedActor home, Call call) {
+    this.home = home;
+    this.call = call;
+    beganMs = home.clock().nowMs();
+  }
+
+  /** @return as the Future of the code, unless the operation is ended before */
+  Future<?> await(Future<?> ofCode) {
+    outcome = Promise.promise();
+    ofCode.onComplete(result -> outcome.tryComplete(result), outcome::tryFail);
+    if (inWorker == null) { // else the time counts from when a worker takes it, which only the pool knows
+      limit = home.code().timeLimitMs().map(ms -> home.clock().after(ms, () -> outcome.tryFail(new Timeout(call
+          + " took longer than " + ms + " ms, the time limit of its class, and had no effect; make it faster, or raise "
+          + "the limit")))).orElse(null);
+    }
+    home.cell.shard.stalls().add(this);
+    return outcome.future();
+  }
+
+  /** @return false if it has just finished */
+  boolean abort() {
+    String why = call + " was aborted by an operator, and had no effect";
+    boolean isOfClient = !(call instanceof ReminderCall) && !Caller.isOfMessages(call.caller().session());
+    boolean hasEnded = outcome.tryFail(isOfClient ? new Cancelled(why) : new Failed(ABORTED, why)); // or it is repeated
+    if (hasEnded && inWorker != null) {
+      inWorker.abandon();
+    }
+    return hasEnded;
+  }
+
+  void end() {
+    isOver = true;
+    home.cell.shard.stalls().remove(this);
+    if (limit != null) {
+      limit.stop();
+    }
+  }
+
+  // ---------------------------------------------------------------- for the operator
+
+  /** Callable from any thread. */
+  long ageMs() {
+    return home.clock().nowMs() - beganMs;
+  }
+
+  /** The operation with its worker. */
+  String label() {
+    return call.operation() + (inWorker == null ? "" : inWorker.where());
+  }
+
+  /** @param queued the calls behind it */
+  Who who(int most, Stream<UserObject.Queued> queued) {
+    long nowMs = home.clock().nowMs();
+    List<Who.Waits> waiting = new ArrayList<>();
+    int[] all = {0};
+    Stream.concat(call.isAnswered() ? Stream.empty() : Stream.of(new UserObject.Queued(call, beganMs)), queued)
+        .forEach(one -> {
+          if (all[0]++ < most) {
+            Call its = one.call();
+            boolean isMessage = Caller.isOfMessages(its.caller().session());
+            waiting.add(new Who.Waits(all[0], isMessage ? "" : ClientId.of(its.caller().session()), nameOf(its),
+                isMessage ? "" : its.caller().holder(), its.operation(), true, nowMs - one.sinceMs(),
+                Optional.of(its.deadlineMs()).filter(ms -> ms != Call.NO_DEADLINE).map(ms -> ms - nowMs)));
+          }
+        });
+    return new Who(List.of(new Who.Holds("", label(), "", Who.OPERATION, 1, nowMs - beganMs, Optional.empty(),
+        Optional.empty(), Optional.empty())), 1, waiting, all[0]);
+  }
+
+  private String nameOf(Call waiting) {
+    String session = waiting.caller().session();
+    if (waiting instanceof ReminderCall reminder) {
+      return "the reminder '" + reminder.due().name() + "'";
+    } else if (Caller.isOfMessages(session)) {
+      return waiting instanceof MessageRelay.Attempt attempt ? "a message of " + attempt.sender() : "a message";
+    } else if (waiting.origin() != null) {
+      return waiting.origin().object();
+    }
+    String name = session == null ? "a caller without a session" : home.sessions().client(session).name();
+    return name.isEmpty() ? "client " + ClientId.of(session) : name;
+  }
+
+  /** Its age is missing. */
+  Stall stall() {
+    Who who = home.object().whoAwaits(MOST_NAMED);
+    String waiting = who.waits() == 0 ? "Nobody waits" : "Waiting: " + who.waiting().stream()
+        .map(wait -> wait.name() + " in " + wait.operation()).collect(Collectors.joining(", "))
+        + (who.waits() > MOST_NAMED ? ", and " + (who.waits() - MOST_NAMED) + " more" : "");
+    return new Stall(home.name(), 0, "Its operation " + label() + " has not finished. " + waiting + ". 'holdfast "
+        + "abort' with the actor's name ends it without effect.", who.waits());
+  }
+}

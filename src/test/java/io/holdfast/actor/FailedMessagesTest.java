@@ -1,0 +1,294 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SharedType;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.FailedMessage;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** No message or reminder is dropped. */
+class FailedMessagesTest extends Steps {
+  private static final ObjectCall PUT = ObjectCall.of("jobs", "put", 1);
+
+  private final List<ObjectCall> taken = new ArrayList<>();
+
+  private void refuse(String object, RuntimeException error) {
+    kit.stub(object, call -> {
+      throw error;
+    });
+  }
+
+  private static Future<?> bug(Scripted actor) {
+    throw new IllegalStateException("a bug");
+  }
+
+  @Test
+  void aFailedMessageIsKeptWithItsStackUntilItIsRetried() {
+    steps.put("work", FailedMessagesTest::bug);
+    let(actor -> {
+      actor.send(Script.class, "two", step("work"));
+      actor.delete();
+    });
+    FailedMessage failed = kit.advance(Duration.ofHours(1)).restart().failed().get(0);
+    assertThat(failed).extracting(FailedMessage::actor, FailedMessage::call, FailedMessage::waits, FailedMessage::agoMs)
+        .containsExactly("script/one", ObjectCall.of("script/two", "run", "work"), false, 3_600_000L);
+    assertThat(failed.error()).contains("IllegalStateException: a bug");
+    assertThat(failed.stack()).contains("FailedMessagesTest.bug").doesNotContain("ObjectRuntime");
+    assertThat(kit.use().kept()).isEqualTo(1);
+
+    assertThat(kit.retry(failed).failed()).singleElement().extracting(FailedMessage::id).isNotEqualTo(failed.id());
+    steps.put("work", actor -> actor.note("done"));
+    assertThat(kit.retry(kit.failed().get(0)).retry(failed).restart().failed()).isEmpty();
+    assertThat(kit.actor(Script.class, "two").notes().result()).containsExactly("done");
+  }
+
+  @Test
+  void aDiscardedMessageLeavesNothing() {
+    refuse("jobs", new BadArguments("never"));
+    let(actor -> actor.send(PUT));
+    assertThat(kit.discard(kit.failed().get(0)).use().lastFailure()).isEmpty();
+    assertThat(kit.restart().use()).extracting(ActorUse::actors, ActorUse::kept).containsExactly(0L, 0L);
+  }
+
+  @Test
+  void aMessageWaitsForAQueueThatNobodyHasMadeAndCanBeDiscarded() {
+    refuse("jobs", new NoSuchObject("no object is called 'jobs'"));
+    let(actor -> IntStream.range(0, 4).forEach(job -> actor.send(ObjectCall.of("jobs", "put", job))));
+    assertThat(kit.advance(Duration.ofMinutes(1)).use().delay().orElseThrow().text())
+        .contains("waits for jobs.put", "no object is called 'jobs'");
+    List<FailedMessage> waiting = kit.failed();
+    assertThat(waiting).hasSize(4).allMatch(FailedMessage::waits);
+    kit.discard(waiting.get(2)).discard(waiting.get(0)).stub("jobs", taken::add).retry(waiting.get(1));
+    assertThat(taken).containsExactly(ObjectCall.of("jobs", "put", 1), ObjectCall.of("jobs", "put", 3));
+    assertThat(kit.restart().use().waiting()).isZero();
+  }
+
+  @Test
+  void aMessageThatWaitsAtAnActorThatHangsCanBeDiscarded() {
+    Promise<Void> slow = Promise.promise();
+    steps.put("hang", actor -> slow.future());
+    steps.put("note", actor -> actor.note("came"));
+    kit.actor(Script.class, "two").run("hang");
+    let(actor -> actor.send(Script.class, "two", step("note").andThen(step("note"))));
+    kit.advance(Duration.ofSeconds(2)).discard(kit.failed().get(0));
+    slow.complete();
+    assertThat(kit.advance(Duration.ofSeconds(2)).failed()).isEmpty();
+    assertThat(kit.actor(Script.class, "two").notes().result()).containsExactly("came");
+  }
+
+  @SharedType("worried")
+  interface Worried {
+    Future<Void> begin();
+
+    Future<Void> fail();
+  }
+
+  static final class WorriedActor extends Actor<Scripted.State> implements Worried {
+    @Override
+    protected Scripted.State initial() {
+      return new Scripted.State(new ArrayList<>());
+    }
+
+    @Override
+    public Future<Void> begin() {
+      send(PUT);
+      send(ObjectCall.of("bombs", "put", 1));
+      remind("r", Duration.ofSeconds(1), Worried::fail);
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> fail() {
+      return Future.failedFuture("no");
+    }
+
+    @Override
+    protected void refused(ObjectCall call, HoldfastException error) {
+      state().notes().add(call.object());
+      if (call.object().equals("bombs")) {
+        throw new IllegalStateException("the handler has a bug");
+      }
+    }
+  }
+
+  @Test
+  void aClassThatHandlesRefusalsIsToldAtOnceAndOnlyWhatItThrowsOnIsKept() {
+    ActorKit<Worried> worried = ActorKit.of(WorriedActor.class, "1");
+    for (String object : List.of("jobs", "bombs")) {
+      worried.stub(object, call -> {
+        throw new NoSuchObject("there is none");
+      });
+    }
+    worried.actor().begin();
+    assertThat(worried.advance(Duration.ofSeconds(1)).state(Scripted.State.class).orElseThrow().notes())
+        .containsExactly("jobs", "worried/1");
+    assertThat(worried.failed()).singleElement().extracting(FailedMessage::error).asString()
+        .contains("there is none", "the handler has a bug");
+  }
+
+  @Test
+  void atItsLimitAnActorSendsNoMoreAndDropsNothing() {
+    refuse("jobs", new BadArguments("never"));
+    ObjectCall large = ObjectCall.of("jobs", "put", "x".repeat(1_000_000));
+    IntStream.range(0, 17).forEach(i -> assertThat(let(actor -> actor.send(large)).succeeded()).isTrue());
+    assertThat(let(actor -> actor.send(PUT)).cause()).isInstanceOf(TooLarge.class)
+        .hasMessageContaining("keeps 17 failed messages");
+    assertThat(let(actor -> actor.remind("r", Duration.ZERO, step("none"))).cause()).isInstanceOf(TooLarge.class);
+    assertThat(run(actor -> actor.note("the state may change")).succeeded()).isTrue();
+    assertThat(kit.failed()).hasSize(17);
+    kit.discard(kit.failed().get(0));
+    assertThat(let(actor -> actor.send(PUT)).succeeded()).isTrue();
+  }
+
+  @Test
+  void aListingGoesOverManyActors() {
+    refuse("jobs", new BadArguments("never"));
+    steps.put("send", actor -> {
+      actor.send(PUT);
+      actor.send(PUT);
+      return Future.succeededFuture();
+    });
+    IntStream.range(0, 250).forEach(key -> kit.actor(Script.class, "" + key).run("send"));
+    assertThat(kit.failed()).extracting(FailedMessage::position).hasSize(500).isSorted().doesNotHaveDuplicates();
+  }
+
+  // ---------------------------------------------------------------- reminders
+
+  @Test
+  void aReminderHasFiveAttemptsWithGrowingPausesAndIsThenKept() {
+    Instant start = kit.now();
+    List<Long> seconds = new ArrayList<>();
+    steps.put("tick", actor -> {
+      seconds.add(Duration.between(start, actor.now()).toSeconds());
+      return bug(actor);
+    });
+    steps.put("other", actor -> Future.succeededFuture());
+    let(actor -> {
+      actor.remind("tick", Duration.ofSeconds(10), step("tick"));
+      actor.remindEvery("other", Duration.ofMillis(300), step("other")); // which uses up none of them
+    });
+    assertThat(kit.advance(Duration.ofSeconds(12)).failed()).singleElement().matches(FailedMessage::waits);
+    FailedMessage failed = kit.advance(Duration.ofMinutes(1)).failed().get(0);
+    assertThat(seconds).containsExactly(10L, 11L, 13L, 17L, 25L);
+    assertThat(failed.reminder()).contains("tick");
+    steps.put("tick", actor -> actor.note("came"));
+    assertThat(kit.retry(failed).failed()).isEmpty();
+    assertThat(notes()).containsExactly("came");
+  }
+
+  @Test
+  void aChainOfRemindersOutlivesOneFailure() {
+    int[] runs = {0};
+    steps.put("tick", actor -> {
+      actor.remind("tick", Duration.ofMinutes(1), step("tick"));
+      return ++runs[0] == 2 ? bug(actor) : actor.note("tick");
+    });
+    kit.actor().run("tick");
+    assertThat(kit.advance(Duration.ofSeconds(200)).failed()).isEmpty();
+    assertThat(notes()).hasSize(4);
+  }
+
+  @Test
+  void aReminderThatAlwaysThrowsIsKeptOnceAndLoggedWithOneStack() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    Logger log = (Logger) LoggerFactory.getLogger(ActorObject.class);
+    String thread = Thread.currentThread().getName();
+    lines.start();
+    log.addAppender(lines);
+    try {
+      steps.put("tick", FailedMessagesTest::bug);
+      let(actor -> actor.remindEvery("tick", Duration.ofMillis(100), step("tick")));
+      kit.advance(Duration.ofMillis(25_700));
+    } finally {
+      log.detachAppender(lines);
+    }
+    assertThat(kit.failed()).singleElement().extracting(FailedMessage::times).isEqualTo(257L);
+    assertThat(lines.list.stream().filter(line -> line.getThreadName().equals(thread))
+        .map(ILoggingEvent::getFormattedMessage)).satisfiesExactly(
+            line -> assertThat(line).contains("FailedMessagesTest.bug"),
+            line -> assertThat(line).endsWith("(10 such failures so far)"),
+            line -> assertThat(line).endsWith("(100 such failures so far)"));
+  }
+
+  enum Size { SMALL }
+
+  enum RenamedSize { LITTLE }
+
+  @SharedType("box")
+  interface Box {
+    Future<Void> pack(Size size);
+  }
+
+  @SharedType("box")
+  interface RenamedBox {
+    Future<Void> pack(RenamedSize size);
+  }
+
+  static final class BoxActor extends ActorTest.Undeclared<ActorTest.Count> implements Box {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<Void> pack(Size size) {
+      if (state().count() == 0) {
+        remind("again", Duration.ofMinutes(1), (Box box) -> box.pack(size));
+      }
+      setState(new ActorTest.Count(state().count() + 1));
+      return Future.succeededFuture();
+    }
+  }
+
+  static final class RenamedBoxActor extends ActorTest.Undeclared<ActorTest.Count> implements RenamedBox {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<Void> pack(RenamedSize size) {
+      return Future.succeededFuture();
+    }
+  }
+
+  @Test
+  void remindersAndMessagesWaitForAClassThatCanReadTheirArguments() {
+    Actors scripted = Actors.of(Scripted.class, () -> new Scripted(steps));
+    ActorKit<Box> boxes = ActorKit.of(scripted.and(BoxActor.class), Box.class, "1");
+    boxes.actor().pack(Size.SMALL);
+    boxes.actor(Box.class, "2").pack(Size.SMALL);
+    steps.put("send", actor -> {
+      actor.send(Box.class, "1", box -> box.pack(Size.SMALL));
+      actor.send(ObjectCall.of("box/3", "pack", "no class has written this"));
+      return Future.succeededFuture();
+    });
+    boxes.restart(scripted.and(RenamedBoxActor.class)).actor(Script.class, "one").run("send");
+    assertThat(boxes.advance(Duration.ofMinutes(10)).failed()).extracting(FailedMessage::actor, FailedMessage::waits)
+        .containsExactly(tuple("box/1", true), tuple("box/2", true), tuple("script/one", true),
+            tuple("script/one", false));
+    assertThat(boxes.failed().get(0).error()).contains("can read its arguments", "little");
+    assertThat(boxes.discard(boxes.failed().get(1)).failed()).hasSize(3);
+    boxes.restart(scripted.and(BoxActor.class)).advance(Duration.ofSeconds(1));
+    assertThat(boxes.state(ActorTest.Count.class)).contains(new ActorTest.Count(3));
+    assertThat(boxes.sent()).hasSize(2);
+  }
+}

@@ -1,0 +1,127 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.SharedType;
+import io.holdfast.overview.ActorUse.Stall;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No actor stands still unseen. */
+class StallsTest extends Steps {
+  private final Promise<Void> never = Promise.promise();
+
+  @Test
+  void anOperationThatHangsIsNamedAndHasNoEffectOnceItIsAborted() {
+    Future<Object> hung = run(actor -> actor.note("lost").compose(noted -> never.future())
+        .compose(late -> actor.note("late")));
+    Future<Object> next = run(actor -> actor.note("next"));
+    assertThat(kit.abort().advance(Duration.ofHours(1)).use().stalls()).singleElement().satisfies(stall -> {
+      assertThat(stall).extracting(Stall::actor, Stall::sinceMs, Stall::waits)
+          .containsExactly("script/one", 3_600_000L, 2);
+      assertThat(stall.text()).contains("operation run has not finished", "holdfast abort");
+    });
+    assertThat(kit.abort().use().stalls()).isEmpty();
+    never.complete();
+    assertThat(hung.cause()).isInstanceOf(Cancelled.class).hasMessageContaining("aborted");
+    assertThat(next.succeeded()).isTrue();
+    assertThat(notes()).containsExactly("next");
+  }
+
+  @Test
+  void anAbortedMessageOrReminderIsKeptAndDoesNotHangAgain() {
+    steps.put("hang", actor -> never.future());
+    let(actor -> actor.send(Script.class, "one", step("hang")));
+    kit.advance(Duration.ofSeconds(2)).abort();
+    let(actor -> actor.remind("r", Duration.ZERO, step("hang")));
+    assertThat(kit.advance(Duration.ofSeconds(2)).use().stalls().get(0).text()).contains("the reminder 'r' in run");
+    assertThat(kit.abort().advance(Duration.ofMinutes(1)).failed()).hasSize(2)
+        .allMatch(failed -> !failed.waits() && failed.error().contains("aborted"));
+  }
+
+  @Test
+  void anOperationThatBlocksItsLoopIsNamed() {
+    let(actor -> assertThat(kit.advance(Duration.ofSeconds(2)).use().stalls()).singleElement()
+        .extracting(Stall::text).asString().contains("run blocks an event loop")).await();
+  }
+
+  @SharedType("slow")
+  interface Slow {
+    Future<Void> hang();
+
+    Future<Void> hangLater();
+  }
+
+  static class SlowActor extends Actor<ActorTest.Count> implements Slow {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<Void> hang() {
+      setState(new ActorTest.Count(1));
+      return Promise.<Void>promise().future();
+    }
+
+    @Override
+    public Future<Void> hangLater() {
+      remind("hang", Duration.ofSeconds(10), Slow::hang);
+      return Future.succeededFuture();
+    }
+  }
+
+  @TimeLimit(5)
+  static final class LimitedActor extends SlowActor {
+  }
+
+  @TimeLimit(0)
+  static final class HastyActor extends SlowActor {
+  }
+
+  @Test
+  void aClassCanSetATimeLimit() {
+    ActorKit<Slow> limited = ActorKit.of(LimitedActor.class, "1");
+    Future<Void> hung = limited.actor().hang();
+    limited.advance(Duration.ofMillis(4_999));
+    assertThat(hung.isComplete()).isFalse();
+    assertThat(limited.advance(Duration.ofMillis(1)).isDeleted()).isTrue();
+    assertThat(hung.cause()).isInstanceOf(HoldfastException.Timeout.class).hasMessageContaining("time limit");
+    assertThatThrownBy(() -> Actors.of(HastyActor.class).types()).hasMessageContaining("@TimeLimit");
+  }
+
+  @Test
+  void slowRemindersOfOneTypeHoldUpNoOther() {
+    kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps)).and(SlowActor.class));
+    IntStream.range(0, 1_100).forEach(key -> kit.actor(Slow.class, "" + key).hangLater());
+    steps.put("note", actor -> actor.note("on time"));
+    let(actor -> actor.remind("r", Duration.ofSeconds(11), step("note")));
+    kit.advance(Duration.ofSeconds(11));
+    assertThat(notes()).containsExactly("on time");
+  }
+
+  /** One actor with small pages, or two that send each other large ones. */
+  @LongTest
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCrawlerWhoseOutboxWouldNeverHaveRoomFailsWithTheReason(boolean isAlone) {
+    String page = "x".repeat(isAlone ? 1 : 1_000_000);
+    steps.put(page, actor -> {
+      String next = isAlone || actor.key().equals("two") ? "one" : "two";
+      IntStream.range(0, isAlone ? 8 : 2).forEach(link -> actor.send(Script.class, next, step(page)));
+      return Future.succeededFuture();
+    });
+    kit.actor().run(page);
+    assertThat(kit.advance(Duration.ofMinutes(5)).use().waiting()).isZero();
+    assertThat(kit.failed()).anyMatch(failed -> failed.error().contains("would never have room"));
+  }
+}
