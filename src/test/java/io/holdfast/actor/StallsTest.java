@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.ActorUse.Stall;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** No actor stands still unseen. */
 class StallsTest extends Steps {
@@ -109,19 +109,31 @@ class StallsTest extends Steps {
     assertThat(notes()).containsExactly("on time");
   }
 
-  /** One actor with small pages, or two that send each other large ones. */
   @LongTest
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aCrawlerWhoseOutboxWouldNeverHaveRoomFailsWithTheReason(boolean isAlone) {
-    String page = "x".repeat(isAlone ? 1 : 1_000_000);
+  @Test
+  void aCrawlerWhoseOutboxWouldNeverHaveRoomFailsWithTheReason() {
+    crawl("x".repeat(1_000_000), 2, key -> key);
+  }
+
+  @ReleaseTest
+  @Test
+  void soDoesOneWithSmallPages() {
+    crawl("page", 8, key -> key);
+  }
+
+  @ReleaseTest
+  @Test
+  void soDoTwoThatSendEachOtherTheirLinks() {
+    crawl("x".repeat(1_000_000), 2, key -> key.equals("one") ? "two" : "one");
+  }
+
+  private void crawl(String page, int links, UnaryOperator<String> next) {
     steps.put(page, actor -> {
-      String next = isAlone || actor.key().equals("two") ? "one" : "two";
-      IntStream.range(0, isAlone ? 8 : 2).forEach(link -> actor.send(Script.class, next, step(page)));
+      IntStream.range(0, links).forEach(link -> actor.send(Script.class, next.apply(actor.key()), step(page)));
       return Future.succeededFuture();
     });
     kit.actor().run(page);
-    assertThat(kit.advance(Duration.ofMinutes(5)).use().waiting()).isZero();
+    assertThat(kit.advance(Duration.ofSeconds(4)).use().waiting()).isZero();
     assertThat(kit.failed()).anyMatch(failed -> failed.error().contains("would never have room"));
   }
 }

@@ -139,6 +139,7 @@ class ActorsPageIT {
     Stock tea = objects.actor(Stock.class, "tea");
     await(tea.reserve("", StockActor.ALL));
     IntStream.rangeClosed(1, 3).forEach(key -> await(objects.actor(Cart.class, "" + key).add("tea", key)));
+    browser.await(".actors", "List, retry or discard");
     browser.find("a[href^='#failed/']").click();
     browser.await(".failed li:nth-child(3)", "sold out");
     await(tea.reserve("", -StockActor.ALL));
