@@ -82,6 +82,11 @@ class ObjectOperations(Proxy):
 class HostOperations(Proxy):
     """The host or cluster itself: create, find and list objects, and read their metrics."""
 
+    def abort_operation(self, actor: str) -> Answer[Optional[str]]:
+        """Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on.
+        Returns the name of the operation; null if there is none."""
+        return self._call("abort_operation", actor)
+
     def backup(self) -> Answer[Dict[str, Any]]:
         """Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of
         sessions. Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' uses
@@ -143,11 +148,24 @@ class HostOperations(Proxy):
         'named', a dict, are the arguments of its constructor."""
         return self._call("create", type, name, {} if options is None else options)
 
+    def discard_messages(self, actor: str, id: str = '', waiting: bool = False) -> Answer[int]:
+        """Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have
+        failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how many were
+        removed."""
+        return self._call("discard_messages", actor, id, waiting)
+
     def end_session(self, client: str) -> Answer[Dict[str, Any]]:
         """Ends the session of a client, given its id from 'clients' or 'who'. Releases everything it holds, also locks
         with owned=false that it acquired last, and ends its waiting calls. The client is disconnected and told why.
         Fails with BadArguments if there is no such client."""
         return self._call("end_session", client)
+
+    def failed_messages(self, prefix: str = '', after: str = '', limit: int = 100) -> Answer[Dict[str, Any]]:
+        """Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most
+        'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may be short or even
+        empty although 'next' says that more follow. Like the next three operations, a user needs the permission for it
+        on the actor's name."""
+        return self._call("failed_messages", prefix, after, limit)
 
     def find(self, name: str) -> Answer[Created]:
         """Finds the object with this name. Fails with NoSuchObject if there is none."""
@@ -174,6 +192,11 @@ class HostOperations(Proxy):
         """Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed
         settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong."""
         return self._call("reload")
+
+    def retry_messages(self, actor: str, id: str = '') -> Answer[int]:
+        """Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without 'id',
+        does so with all of that actor. Returns how many there were."""
+        return self._call("retry_messages", actor, id)
 
     def stats(self) -> Answer[Dict[str, Any]]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,
@@ -1313,6 +1336,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         the permission for each of them. Fails with Cancelled if nobody waits for the method."""
         return self._call("actor_sends", worker, task, messages)
 
+    def actor_worker(self, type: str, key: str, timeout: Optional[Time] = None) -> Answer[Optional[str]]:
+        """For hosts: waits until no worker runs the latest method of an actor, also one that nobody waits for any more.
+        Returns null then; the name of the worker if the wait ends first."""
+        return self._call("actor_worker", type, key, in_ms(timeout))
+
     def attach(self, worker: str, name: str, functions: Optional[List[str]] = None,
                classes: Optional[Dict[Any, Any]] = None, code: bool = False) -> Answer[int]:
         """Attaches a worker, until the session of this call ends. The worker chooses its id, a secret of 16 to 255
@@ -1357,10 +1385,12 @@ class PoolOperations(ObjectOperations, Generic[V]):
         worker offers the class. Never runs twice: fails with Unknown if the worker is lost meanwhile."""
         return self._call("make", typeid, [] if args is None else args, {} if named is None else named)
 
-    def offer_actor(self, type: str, worker: str, described: Dict[str, Any]) -> Answer[None]:
+    def offer_actor(self, type: str, worker: str, described: Dict[str, Any], rules: Optional[Dict[str,
+                    Any]] = None) -> Answer[None]:
         """Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-        pool 'workers' for their actors. Fails with ObjectGone if the worker is not attached."""
-        return self._call("offer_actor", type, worker, described)
+        pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with ObjectGone if the worker
+        is not attached."""
+        return self._call("offer_actor", type, worker, described, rules)
 
     def offered(self) -> Answer[Dict[str, Any]]:
         """Returns what the attached workers offer, and what each of them does now."""

@@ -2,9 +2,11 @@
 import asyncio
 import copy
 import json
-from collections import deque
+import traceback
+from collections import Counter, deque
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import is_dataclass
+from dataclasses import dataclass, is_dataclass, replace
+from time import monotonic
 from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Tuple, Type, TypeVar, cast
 from urllib.parse import unquote
 
@@ -13,7 +15,7 @@ from ._operations import ObjectOperations
 from .actor_calls import Method, Mismatch
 from .actor_names import Key, actor_at
 from .actors import Actor, Effects, Message, Recorder, split
-from .errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, TooLarge, Unavailable
+from .errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable
 from .times import Span, in_ms
 from .values import encoded
 
@@ -24,6 +26,27 @@ MOST_STEPS = 100_000
 # The limits of a host.
 MOST_BYTES = 1 << 20
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
+PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
+
+
+@dataclass(eq=False)
+class _Letter:
+    """A message or a reminder of `actor`, with what has become of it so far."""
+
+    actor: str
+    message: Message
+    to_actor: bool = True  # then it waits for a class that can read its arguments
+    reminder: Optional[str] = None
+    repeats: bool = False
+    waits: bool = True
+    times: int = 0
+    error: Optional[Exception] = None
+    about: Optional["_Letter"] = None  # the one that has failed, if this calls refused()
+
+    @property
+    def stack(self) -> str:
+        error = self.error
+        return "" if error is None else "".join(traceback.format_exception(type(error), error, error.__traceback__))
 
 
 class ActorKit(Generic[A]):
@@ -43,7 +66,9 @@ class ActorKit(Generic[A]):
         self._states: Dict[str, Tuple[int, Dict[str, Any]]] = {}
         self._reminders: Dict[str, Dict[str, Dict[str, Any]]] = {}
         self._stubs: Dict[str, Callable[[Message], Any]] = {}
-        self._outbox: Deque[Tuple[str, Message]] = deque()
+        self._outbox: Deque[_Letter] = deque()
+        self._unsent: "Counter[str]" = Counter()  # by sender
+        self._failed: Dict[str, List[_Letter]] = {}
         self._running: List[str] = []
         self.restart(kind, *others)
 
@@ -71,6 +96,34 @@ class ActorKit(Generic[A]):
         """Plays the object of this name: the function answers questions, and refuses a message by raising."""
         self._stubs[name] = answer
 
+    @property
+    def failed(self) -> List[Any]:
+        """What `holdfast failed` would list: the messages and reminders that have failed, and then those that wait.
+        Each has `actor`, `message`, `reminder` (its name or None), `waits`, `times`, `error` and `stack`."""
+        due = (each.get("letter") for own in self._reminders.values() for each in own.values())
+        return [*(each for own in self._failed.values() for each in own), *self._outbox, *filter(None, due)]
+
+    def retry(self, failed: Any) -> "ActorKit[A]":
+        """Sends one of `failed` again, or tries it now if it waits."""
+        if not failed.waits:
+            self.discard(failed)
+            self._post(_Letter(failed.actor, failed.message, failed.to_actor))
+        elif failed.reminder is not None:
+            self._reminders[failed.actor][failed.reminder].pop("next_ms", None)
+        return self.advance(0)
+
+    def discard(self, failed: Any) -> "ActorKit[A]":
+        """Removes one of `failed`."""
+        if not failed.waits:
+            self._failed[failed.actor].remove(failed)
+        elif failed.reminder is not None:
+            del self._reminders[failed.actor][failed.reminder]
+        else:
+            self._outbox.remove(failed)
+            self._unsent[failed.actor] -= 1
+            self._deliver()
+        return self
+
     def restart(self, *classes: Type[Actor]) -> "ActorKit[A]":
         """Goes on with the stored states, and with these versions of their classes."""
         for kind in classes:
@@ -85,8 +138,8 @@ class ActorKit(Generic[A]):
         waiting = set()
         for _ in range(MOST_STEPS):
             self._deliver()
-            due = [(each["at_ms"], actor, name) for actor, own in self._reminders.items() for name, each in own.items()
-                   if each["at_ms"] <= end_ms and (actor, name) not in waiting]
+            due = [(at_ms, actor, name) for actor, own in self._reminders.items() for name, each in own.items()
+                   if (at_ms := each.get("next_ms", each["at_ms"])) <= end_ms and (actor, name) not in waiting]
             if not due:
                 self._now_ms = end_ms
                 return self
@@ -97,44 +150,79 @@ class ActorKit(Generic[A]):
         raise RuntimeError("more than %d reminders have come; let less time pass" % MOST_STEPS)
 
     def _remind(self, actor: str, name: str) -> bool:
+        """@return false if it cannot run now"""
         own = self._reminders[actor]
         due = own.pop(name)
-        if due["every_ms"]:
-            own[name] = dict(due, at_ms=self._now_ms + due["every_ms"])
-        has_come = self._try(actor, Message(actor, due["op"], due["args"]))
-        if not has_come:
-            own[name] = due
-        return has_come
+        failures, every_ms = due.get("failures", 0), due["every_ms"]
+        if every_ms:
+            at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
+            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args")}, at_ms=at_ms)
+        letter = _Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
+        if self._try(letter):
+            return True
+        if isinstance(letter.error, Unavailable):
+            own[name] = dict(due, letter=letter)
+            return False
+        next_ms = self._now_ms + PAUSES_MS[min(failures, len(PAUSES_MS) - 1)]
+        if self._handles_refusals(actor) or failures == len(PAUSES_MS) or every_ms and next_ms >= own[name]["at_ms"]:
+            self._refuse(letter)
+        else:
+            own[name] = dict(due, letter=letter, failures=failures + 1, next_ms=next_ms)
+        return True
 
     def _call(self, call: Message, method: Optional[Method]) -> Any:
         result = self._run(_checked(call, method))
         self._deliver()
         return result if method is None else method.result_of(result)
 
+    def _post(self, letter: _Letter) -> None:
+        self._outbox.append(letter)
+        self._unsent[letter.actor] += 1
+
     def _deliver(self) -> None:
-        waiting: Dict[Tuple[str, str], List[Message]] = {}
+        waiting: Dict[Tuple[str, str], List[_Letter]] = {}
         for _ in range(MOST_STEPS):
             if not self._outbox:
-                self._outbox.extend((sender, each) for (sender, _), lane in waiting.items() for each in lane)
+                self._outbox.extend(each for lane in waiting.values() for each in lane)
                 return
-            sender, message = self._outbox.popleft()
-            is_known = message.object in self._stubs or self._class_of(message.object) is not None
-            if (sender, message.object) in waiting or is_known and not self._try(sender, message):
-                waiting.setdefault((sender, message.object), []).append(message)
+            letter = self._outbox.popleft()
+            lane = letter.actor, letter.message.object
+            is_known = lane[1] in self._stubs or self._class_of(lane[1]) is not None
+            is_taken = lane not in waiting and (not is_known or self._try(letter))
+            is_missing = isinstance(letter.error, NoSuchObject) and lane[1] in self._stubs
+            if not is_taken and (lane in waiting or isinstance(letter.error, Unavailable)
+                                 or is_missing and not self._handles_refusals(letter.actor)):
+                waiting.setdefault(lane, []).append(letter)
+                continue
+            self._unsent[letter.actor] -= 1
+            if not is_taken:
+                self._refuse(letter)
         raise RuntimeError("one call has led to more than %d messages; look for a cycle" % MOST_STEPS)
 
-    def _try(self, sender: str, message: Message) -> bool:
-        """@return false if it has to be tried again"""
+    def _try(self, letter: _Letter) -> bool:
         try:
-            self._run(message, is_tried_again=True)
-        except Unavailable:
-            return False
+            self._run(letter.message, letter)
+            return True
         except Exception as error:
-            if message.op == actor_turns.REFUSED:
-                self.failures.append(error)
-            else:
-                self._outbox.append((sender, Message(sender, actor_turns.REFUSED, [*message, _reply(error)])))
-        return True
+            letter.error = error
+            return False
+
+    def _handles_refusals(self, actor: str) -> bool:
+        return bool(actor_turns.rules_of(self._classes[actor.partition("/")[0]])["handles_refusals"])
+
+    def _refuse(self, letter: _Letter) -> None:
+        """Tells its actor, or keeps it as failed."""
+        error = cast(Exception, letter.error)
+        if letter.about is None and self._handles_refusals(letter.actor):
+            notice = Message(letter.actor, actor_turns.REFUSED, [*letter.message, _reply(error)])
+            return self._post(_Letter(letter.actor, notice, about=letter))
+        self.failures.append(error if letter.about else cast(Exception, actor_turns.error_in(_reply(error))))
+        failed, own = letter.about or letter, self._failed.setdefault(letter.actor, [])
+        for earlier in own if failed.repeats else ():
+            if (earlier.reminder, earlier.message) == (failed.reminder, failed.message):
+                earlier.times, earlier.error = earlier.times + 1, failed.error
+                return
+        own.append(replace(failed, waits=False, times=1))
 
     def _class_of(self, name: str) -> Optional[Type[Actor]]:
         return self._classes.get(name.partition("/")[0]) if "/" in name and name not in self._stubs else None
@@ -152,7 +240,8 @@ class ActorKit(Generic[A]):
         except Exception as error:
             raise actor_turns.error_in(_reply(error)) from error
 
-    def _run(self, call: Message, is_tried_again: bool = False) -> Any:
+    def _run(self, call: Message, letter: Optional[_Letter] = None) -> Any:
+        """@param letter: None for a call of the test, or a question"""
         name, kind = call.object, self._class_of(call.object)
         if name in self._stubs:
             return self._stubs[name](call)
@@ -163,24 +252,29 @@ class ActorKit(Generic[A]):
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
                 "now_ms": self._now_ms}
         self._running.append(name)
+        began = monotonic()
         try:
             outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
         except Mismatch as mismatch:
-            raise TypeError(str(mismatch)) from None
+            raise (Unavailable if letter and letter.to_actor else TypeError)(str(mismatch)) from None
         except actor_turns.Unfit as unfit:
             raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit
         finally:
             self._running.pop()
+        if kind._holdfast_limit_ms and (monotonic() - began) * 1000 > kind._holdfast_limit_ms:
+            raise Timeout("%s.%s took longer than %d ms, the time limit of its class, and had no effect; make it "
+                          "faster, or raise the limit" % (name, call.op, kind._holdfast_limit_ms))
         encoded((outcome.result,))
         result = copy.deepcopy(outcome.result)
         if outcome.effects is not None:
             if actor_turns.only_reads(kind._methods.get(call.op)):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
             self._check(name, outcome.effects, outcome.messages)
+            self._require_room(name, outcome, letter)
             for message in outcome.messages if call.op != actor_turns.REFUSED else ():
                 target = self._class_of(message.object)
                 if target and message.op not in target._methods and not hasattr(ObjectOperations, message.op):
-                    raise (Unavailable if is_tried_again else NoSuchOperation)(
+                    raise (Unavailable if letter else NoSuchOperation)(
                         "%s.%s had no effect: it sends '%s' to %s, whose class has no such method; check the name"
                         % (name, call.op, message.op, message.object))
             self._commit(name, outcome.effects, outcome.messages)
@@ -203,6 +297,20 @@ class ActorKit(Generic[A]):
         if any(not each.object or each.op == "drop" for each in messages):
             raise BadArguments("an actor cannot send drop, or call the host; send other calls of objects")
 
+    def _require_room(self, name: str, outcome: actor_turns.Outcome, letter: Optional[_Letter]) -> None:
+        """In the outbox, and among the failed messages. A message may fill the outbox twice, a refusal three times."""
+        known = {*self._reminders.get(name, ()), letter and letter.reminder}
+        adds = any(each["name"] not in known for each in (outcome.effects or {})["reminders"])
+        if len(self._failed.get(name, ())) >= MOST_MESSAGES and (outcome.messages or adds):
+            raise TooLarge("%s keeps %d failed messages, so it cannot send or add a reminder; retry or discard them"
+                           % (name, MOST_MESSAGES))
+        outboxes = 1 if letter is None or letter.reminder else 3 if letter.about else 2
+        if outcome.messages and self._unsent[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
+            if outboxes > 1 and letter and letter.actor == name:
+                raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
+                               "Keep the backlog in a queue, and send fewer messages at a time" % name)
+            raise Unavailable("the outbox of %s is full, at %d messages; try again later" % (name, MOST_MESSAGES))
+
     def _commit(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         if effects["deleted"]:
             self._states.pop(name, None)
@@ -213,7 +321,8 @@ class ActorKit(Generic[A]):
             del own[cancelled]
         own.update((each["name"], each) for each in effects["reminders"])
         self.sent.extend(messages)
-        self._outbox.extend((name, each) for each in messages)
+        for message, to_actor in zip(messages, effects["to_actors"]):
+            self._post(_Letter(name, message, to_actor))
 
 
 def _checked(call: Message, method: Optional[Method]) -> Message:

@@ -36,6 +36,10 @@ def described(kind: Type[Actor]) -> Dict[str, Any]:
                                                for name, method in kind._methods.items()}}
 
 
+def rules_of(kind: Type[Actor]) -> Dict[str, Any]:
+    return {"handles_refusals": kind.refused is not Actor.refused, "time_limit_ms": kind._holdfast_limit_ms}
+
+
 def only_reads(method: Any) -> bool:
     return hasattr(method, "_holdfast_reads")
 

@@ -21,7 +21,8 @@ from .outages import tell
 from .processes import forget, stop_at_exit
 from .protocol import Settings, addresses_of
 
-MOST_THREADS = 256  # beside those that wait in ask
+MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
+MOST_SHARES = 8  # with more types, they share the threads of so many
 MOST_ASKING = 2_000  # each has a thread and a connection
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
@@ -46,6 +47,7 @@ class ActorWorker:
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
         self._offers = {name: actor_turns.described(kind) for name, kind in self._classes.items()}
+        self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
         self._links: Set[Link] = set()
         self._stay = _Stay()
@@ -103,8 +105,8 @@ class ActorWorker:
             try:
                 with self._link() as link:
                     link.call("attach", stay.id, self._name)
-                    for name, offer in self._offers.items():
-                        link.call("offer_actor", name, stay.id, offer)
+                    for name in self._offers:
+                        self._offer(stay, link, name)
                     link.call("take", stay.id, [], 0, 0)  # a user may lack this permission
                     self._count(stay, 0)
                     if not attached.done():
@@ -122,6 +124,16 @@ class ActorWorker:
                 stay.over.set()
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
 
+    def _offer(self, stay: _Stay, link: Link, name: str) -> None:
+        rules = actor_turns.rules_of(self._classes[name])
+        try:
+            link.call("offer_actor", name, stay.id, self._offers[name], rules)
+        except _REFUSALS:  # a host of version 0.3 takes no rules; any other refuses again
+            link.call("offer_actor", name, stay.id, self._offers[name])
+            if rules["time_limit_ms"]:
+                tell("the time limit of %s has no effect on a host of version 0.3; upgrade it, and restart this worker",
+                     name)
+
     def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
         """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:
         their answers may need a thread of this worker."""
@@ -131,7 +143,7 @@ class ActorWorker:
                                   "workers" % (MOST_ASKING, self._name))
             stay.busy += more_busy
             stay.asking += more_asking
-            if stay.busy == stay.threads and stay.threads - stay.asking < MOST_THREADS:
+            if stay.busy == stay.threads and stay.threads - stay.asking < self._most_threads:
                 if stay.threads == MOST_THREADS:
                     worker.allow_many_connections()
                 with contextlib.suppress(RuntimeError):  # the system has no more threads, so the next call waits
@@ -140,7 +152,7 @@ class ActorWorker:
 
     def _retires(self, stay: _Stay, was_idle: bool) -> bool:
         with self._lock:
-            is_spare = stay.threads - stay.busy > 1 if was_idle else stay.threads - stay.asking > MOST_THREADS
+            is_spare = stay.threads - stay.busy > 1 if was_idle else stay.threads - stay.asking > self._most_threads
             stay.threads -= is_spare
             return is_spare
 
@@ -162,7 +174,7 @@ class ActorWorker:
         done: List[Dict[str, Any]] = []
         while True:
             try:
-                if done and stay.threads - stay.asking > MOST_THREADS:  # it was started while others asked
+                if done and stay.threads - stay.asking > self._most_threads:  # it was started while others asked
                     link.call("take", stay.id, done, 0, 0)
                     done = []
                     if self._retires(stay, False):
@@ -217,8 +229,10 @@ class ActorWorker:
                 call("actor_sends", [message._asdict() for message in outcome.messages])
         except actor_turns.Unfit as unfit:
             answer = {"lacks": str(unfit)}
-        except Mismatch as mismatch:
-            answer = {"error": _described(link, TypeError(str(mismatch)), turn["method"])}
+        except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
+            answer = {"lacks": "code that can read these arguments (%s)" % str(mismatch).partition(". It did not")[0]}
+            if not turn.get("waits_for_code"):
+                answer["error"] = _described(link, TypeError(str(mismatch)), turn["method"])
         except BaseException as error:  # sys.exit() too: the caller has to know
             answer = {"error": _described(link, error, turn["method"])}
         finally:

@@ -87,16 +87,24 @@ def reads(method: F) -> F:
 
 class Actor:
     """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", version=1)`. Its annotated
-    attributes are its state, and its public methods are its operations. A method takes effect whole or not at all."""
+    attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
+    With `time_limit=30`, one that a worker has run for so many seconds fails with Timeout."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
     _version: ClassVar[int] = 1
     _methods: ClassVar[Dict[str, Callable[..., Any]]] = {}
     _factory: ClassVar[Any] = None
+    _holdfast_limit_ms: ClassVar[Optional[int]] = None
     _effects: Optional[Effects] = None
 
-    def __init_subclass__(cls, type: str = "", version: int = 1, **others: Any) -> None:
+    def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
+                          **others: Any) -> None:
         super().__init_subclass__(**others)
+        if time_limit is not None:
+            cls._holdfast_limit_ms = in_ms(time_limit)
+            if cls._holdfast_limit_ms < 1:
+                raise TypeError("%s has time_limit=%r; use 0.001 s or more, or leave it out for no limit"
+                                % (cls.__name__, time_limit))
         if type and not re.fullmatch("[a-z][a-z0-9_]{0,99}", type):
             raise TypeError("%s has type=%r; use up to 100 lower-case letters, digits and underscores, a letter first"
                             % (cls.__name__, type))
@@ -125,8 +133,8 @@ class Actor:
         raise NotImplementedError("%s has no upgrade()" % cls.__name__)
 
     def refused(self, message: Message, error: Exception) -> Any:
-        """Override it to handle a message or reminder that has failed. It may do all that a method may. By default it
-        raises the error, and `holdfast top` shows that."""
+        """Override it to handle a message or reminder that has failed. It may do all that a method may. If it raises, or
+        you do not override it, the message is kept as failed, and `holdfast failed` lists it."""
         raise error
 
     @property

@@ -61,6 +61,8 @@ final class WorkerTurn {
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
   private static final String OWN_ERROR = "holdfast.";
+  /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
+  private static final String LACKS_READER = "code that can read";
   private static final long FIRST_PAUSE_MS = 20;
   private static final long LONGEST_PAUSE_MS = 1_000;
 
@@ -203,7 +205,7 @@ final class WorkerTurn {
     try {
       ActorOutcome<?> outcome = (ActorOutcome<?>) ACT.resultObject(answer);
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
-      home.stateIsUnfit(unfit);
+      home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
       }
