@@ -133,8 +133,8 @@ class Actor:
         raise NotImplementedError("%s has no upgrade()" % cls.__name__)
 
     def refused(self, message: Message, error: Exception) -> Any:
-        """Override it to handle a message or reminder that has failed. It may do all that a method may. If it raises, or
-        you do not override it, the message is kept as failed, and `holdfast failed` lists it."""
+        """Override it to handle a message or reminder that has failed. It may do all that a method may. If it raises,
+        or you do not override it, the message is kept as failed, and `holdfast failed` lists it."""
         raise error
 
     @property

@@ -10,7 +10,7 @@ from holdfast import Actor, ActorKit, Message, actor_kit
 from holdfast.actor_links import BridgeLink
 from holdfast.actor_worker import ActorWorker
 
-from .host import starts_hosts
+from .host import FULL, starts_hosts
 
 
 class World:
@@ -218,6 +218,18 @@ class HostTest(InAWorld):
         self.assertRaises(holdfast.Timeout, holdfast.within(self.clerk("f"), 0.3).hang)
         WORLD.gate.set()
         self.assertEqual(1, self.clerk("f").work())
+
+    @unittest.skipUnless(FULL, "it starts 256 threads")
+    def test_slow_methods_of_one_type_hold_up_no_other(self) -> None:
+        class Other(Clerk, type="other_clerk"):
+            pass
+        self.work_with("w", Clerk, Other)
+        for key in range(300):
+            self.clerk("h").tell("slow%d" % key, "hang")
+        self.assertTrue(all(WORLD.begun.acquire(timeout=60) for _ in range(256)))
+        self.assertEqual(1, holdfast.within(self.m.find("other_clerk/1"), 20).work())
+        WORLD.gate.set()
+        self.until(lambda: self.clerk("h").describe()["outbox"] == 0)
 
     def test_a_time_limit_ends_a_method(self) -> None:
         class Limited(Clerk, type="clerk", time_limit=0.5):

@@ -24,8 +24,9 @@ import java.util.regex.Pattern;
 record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, boolean repeats, String error,
     String stack) {
   /** The frames from here on are the host's, and the same in every stack. */
-  private static final Pattern OF_HOST = Pattern.compile("(?m)^\\s+at io\\.holdfast\\.(?:model\\.OperationModel|"
-      + "actor\\.ActorObject)\\..*\\R?(?:\\s+at .*\\R?)*");
+  private static final Pattern OF_HOST = Pattern.compile(
+      "(?m)^\\s+at \\S*io\\.holdfast\\.(?:model\\.OperationModel\\.run|"
+      + "actor\\.ActorObject\\.tell)\\(.*\\R?(?:\\s+at .*\\R?)*");
   private static final int REPLY = 3; // the place of the error among the arguments of a notice
 
   static Refusal of(MessageSent message, HoldfastException why) {

@@ -6,20 +6,26 @@ import static org.assertj.core.api.Assertions.tuple;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.actor.ActorFact.FailureEnded;
+import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -58,6 +64,20 @@ class FailedMessagesTest extends Steps {
     steps.put("work", actor -> actor.note("done"));
     assertThat(kit.retry(kit.failed().get(0)).retry(failed).restart().failed()).isEmpty();
     assertThat(kit.actor(Script.class, "two").notes().result()).containsExactly("done");
+  }
+
+  /** Journals have these bytes, so they stay as they are. */
+  @Test
+  void theFactsOfProtocol4HaveTheirForm() {
+    Map.of(new MessageFailed(7, "jobs", "put", PUT.args(), false, Optional.of("r"), 5, 2, "no", "at x"), """
+        ["message_failed",{"number":7,"object":"jobs","op":"put","args":[1],"to_actor":false,"reminder":"r",\
+        "at_ms":5,"times":2,"error":"no","stack":"at x"}]""",
+        new FailureEnded(7), "[\"failure_ended\",{\"number\":7}]").forEach((fact, golden) -> {
+          FactCodec codec = ActorObject.STORED.facts();
+          assertThat(codec.encode(fact)).asString().isEqualTo(golden);
+          assertThat(codec.decode(golden.getBytes(StandardCharsets.UTF_8))).isEqualTo(fact);
+          assertThat(codec.isReadable(fact, 3)).isFalse();
+        });
   }
 
   @Test
