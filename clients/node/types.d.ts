@@ -875,11 +875,10 @@ export interface SharedPool<V = any> extends SharedObject {
 
   /**
    * Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-   * pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with ObjectGone if the
-   * worker is not attached.
+   * pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms}; those of the
+   * latest offer count. Fails with ObjectGone if the worker is not attached.
    */
-  offerActor(type: string, worker: string, described: { doc: string; methods: object }, rules?: { handles_refusals:
-      boolean; time_limit_ms: Integer | null } | null): Promise<void>;
+  offerActor(type: string, worker: string, described: { doc: string; methods: object }): Promise<void>;
 
   /** Returns what the attached workers offer, and what each of them does now. */
   offered(): Promise<{ functions: string[]; classes: any; workers: ({ number: number; name: string; code: boolean;

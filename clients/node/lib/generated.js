@@ -248,7 +248,7 @@ exports.TYPES = {
     leave: 'worker wait',
     lost: 'worker wait',
     make: 'typeid args named',
-    offer_actor: 'type worker described rules',
+    offer_actor: 'type worker described',
     offered: '',
     run: 'code args named tries',
     take: 'worker done most wait thread',

@@ -1301,12 +1301,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         worker offers the class. Never runs twice: fails with Unknown if the worker is lost meanwhile."""
         return self._call("make", typeid, [] if args is None else args, {} if named is None else named)
 
-    def offer_actor(self, type: str, worker: str, described: Dict[str, Any], rules: Optional[Dict[str,
-                    Any]] = None) -> None:
+    def offer_actor(self, type: str, worker: str, described: Dict[str, Any]) -> None:
         """Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-        pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with ObjectGone if the worker
-        is not attached."""
-        return self._call("offer_actor", type, worker, described, rules)
+        pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms}; those of the
+        latest offer count. Fails with ObjectGone if the worker is not attached."""
+        return self._call("offer_actor", type, worker, described)
 
     def offered(self) -> Dict[str, Any]:
         """Returns what the attached workers offer, and what each of them does now."""

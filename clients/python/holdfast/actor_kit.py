@@ -208,7 +208,7 @@ class ActorKit(Generic[A]):
             return False
 
     def _handles_refusals(self, actor: str) -> bool:
-        return bool(actor_turns.rules_of(self._classes[actor.partition("/")[0]])["handles_refusals"])
+        return actor_turns.handles_refusals(self._classes[actor.partition("/")[0]])
 
     def _refuse(self, letter: _Letter) -> None:
         """Tells its actor, or keeps it as failed."""

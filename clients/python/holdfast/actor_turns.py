@@ -32,12 +32,13 @@ def described(kind: Type[Actor]) -> Dict[str, Any]:
     """The class as a host takes it. @raises TypeError: if it has no type, or its defaults cannot be stored"""
     actor_at(kind, "")
     _initial(kind)
-    return {"doc": _summary(kind), "methods": {name: {"doc": _summary(method), "reads": only_reads(method)}
-                                               for name, method in kind._methods.items()}}
+    methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()}
+    return {"doc": _summary(kind), "methods": methods,
+            "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms}}
 
 
-def rules_of(kind: Type[Actor]) -> Dict[str, Any]:
-    return {"handles_refusals": kind.refused is not Actor.refused, "time_limit_ms": kind._holdfast_limit_ms}
+def handles_refusals(kind: Type[Actor]) -> bool:
+    return kind.refused is not Actor.refused
 
 
 def only_reads(method: Any) -> bool:

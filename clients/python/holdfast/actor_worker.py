@@ -105,8 +105,8 @@ class ActorWorker:
             try:
                 with self._link() as link:
                     link.call("attach", stay.id, self._name)
-                    for name in self._offers:
-                        self._offer(stay, link, name)
+                    for name, offer in self._offers.items():
+                        link.call("offer_actor", name, stay.id, offer)
                     link.call("take", stay.id, [], 0, 0)  # a user may lack this permission
                     self._count(stay, 0)
                     if not attached.done():
@@ -123,16 +123,6 @@ class ActorWorker:
             finally:
                 stay.over.set()
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
-
-    def _offer(self, stay: _Stay, link: Link, name: str) -> None:
-        rules = actor_turns.rules_of(self._classes[name])
-        try:
-            link.call("offer_actor", name, stay.id, self._offers[name], rules)
-        except _REFUSALS:  # a host of version 0.3 takes no rules; any other refuses again
-            link.call("offer_actor", name, stay.id, self._offers[name])
-            if rules["time_limit_ms"]:
-                tell("the time limit of %s has no effect on a host of version 0.3; upgrade it, and restart this worker",
-                     name)
 
     def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
         """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:

@@ -62,8 +62,7 @@ public final class ActorClasses implements Shareable {
       try { // another instance would have all its actors loaded anew
         now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : new ActorClass(
             JavaValues.toJava(each.getKey(), String.class), JavaValues.toJava(each.getValue(), HostedClass.class),
-            each.getValue() instanceof DictValue offer && offer.get(ActorRules.KEY) instanceof DictValue rules
-                ? JavaValues.toJava(rules, ActorRules.class) : ActorRules.UNKNOWN));
+            ActorRules.in(each.getValue()).orElse(ActorRules.UNKNOWN)));
       } catch (RuntimeException e) {
         ignored.accept(each.getKey(), e.getMessage());
       }

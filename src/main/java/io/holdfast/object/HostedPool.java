@@ -1,12 +1,15 @@
 package io.holdfast.object;
 
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Names;
 import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
+import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,6 +22,14 @@ public abstract class HostedPool<F> extends SharedObject<F> {
   /** The operation that has led to the running call; null for none. */
   protected final Origin originOfCall() {
     return turn().current().origin();
+  }
+
+  /** An argument of the running call as it was sent, with the keys that its parameter's record does not have. */
+  protected final Value argumentOfCall(int position, String name) {
+    Arguments given = turn().current().arguments();
+    return IntStream.range(0, given.size())
+        .filter(i -> given.name(i) == null ? i == position : name.equals(given.name(i)))
+        .mapToObj(given::value).findFirst().orElse(Value.none());
   }
 
   /** Parks the caller until the host has done something. Other calls run meanwhile. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ActorMetricsTest extends HttpHost {
   private static final ActorUse CARTS = new ActorUse("cart", 1_000_000, 7, 900_000, 3,
       Optional.of(new Event(2_500, "full")), 2,
-      Optional.empty());
+      Optional.empty(), 5L, List.of(new ActorUse.Stall("cart/1", 40_000, "it hangs", 1)));
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ActorMetrics metrics = new ActorMetrics(registry);
@@ -39,13 +39,14 @@ class ActorMetricsTest extends HttpHost {
   }
 
   @Test
-  void eachTypeHasSixSeriesAndTheGuideListsThem() throws IOException {
+  void eachTypeHasEightSeriesAndTheGuideListsThem() throws IOException {
     metrics.update(List.of(CARTS));
     List<String> series = registry.scrape().lines().filter(line -> !line.startsWith("#")).toList();
     assertThat(series).containsExactlyInAnyOrder("holdfast_actors{type=\"cart\"} 1000000.0",
         "holdfast_actors_on_disk{type=\"cart\"} 900000.0",
         "holdfast_actors_loaded{type=\"cart\"} 7.0", "holdfast_actor_messages_waiting{type=\"cart\"} 3.0",
-        "holdfast_actor_oldest_wait_seconds{type=\"cart\"} 2.5",
+        "holdfast_actor_oldest_wait_seconds{type=\"cart\"} 2.5", "holdfast_actor_messages_kept{type=\"cart\"} 5.0",
+        "holdfast_actor_longest_operation_seconds{type=\"cart\"} 40.0",
         "holdfast_actor_messages_failed_total{type=\"cart\"} 2.0");
     assertThat(Files.readString(Path.of("docs/http.md")))
         .contains(series.stream().map(line -> "`" + line.split("\\{")[0] + "`").toList());

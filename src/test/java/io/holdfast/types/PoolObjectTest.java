@@ -796,6 +796,8 @@ class PoolObjectTest {
     assertThat(call.isAnswered()).isFalse();
     kit.passTime(1);
     assertThat(call.failure()).hasMessageContaining("time limit");
+    assertThat(kit.call("w1", "", "offer_actor", "cart", id("w1"), Map.of("doc", "", "methods", Map.of(), "rules",
+        Map.of("handles_refusals", true, "time_limit_ms", 0))).failure()).hasMessageContaining("1 ms or more");
   }
 
   @Test

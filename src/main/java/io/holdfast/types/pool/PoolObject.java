@@ -424,7 +424,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   // ---------------------------------------------------------------- actors
 
   @Override
-  public Future<Void> offerActor(String type, String id, HostedClass described, Optional<ActorRules> rules) {
+  public Future<Void> offerActor(String type, String id, HostedClass described) {
+    Optional<ActorRules> rules = ActorRules.in(argumentOfCall(2, "described")); // no fact can have them
     PoolWorker worker = staying(id);
     Map<String, HostedClass> own = new HashMap<>(worker.actors());
     own.put(type, described);

@@ -86,15 +86,10 @@ public interface SharedPool<V> {
       Wait wait, @Default("\"\"") String thread);
 
   @Operation(value = "Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts "
-      + "use only the pool 'workers' for their actors, and go by the 'rules' of the latest offer. Fails with "
-      + "ObjectGone if the worker is not attached.", grows = true)
-  Future<Void> offerActor(String type, String worker, HostedClass described,
-      @Default("null") Optional<ActorRules> rules);
-
-  /** Offers a class that is told of every refusal, and has no time limit. */
-  default Future<Void> offerActor(String type, String worker, HostedClass described) {
-    return offerActor(type, worker, described, Optional.empty());
-  }
+      + "use only the pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, "
+      + "time_limit_ms}; those of the latest offer count. Fails with ObjectGone if the worker is not attached.",
+      grows = true)
+  Future<Void> offerActor(String type, String worker, HostedClass described);
 
   @Operation(value = "For hosts: has a worker run a method of an actor with this state, and returns what it wants to "
       + "change. Stores nothing. With 'waits', it waits while no worker offers the type.", grows = true)
