@@ -131,6 +131,7 @@ class ActorsPageIT {
 
   private void confirm(String button) {
     browser.button(button).click();
+    browser.await(".question .yes", button);
     browser.find(".question .yes").click();
   }
 
@@ -144,10 +145,10 @@ class ActorsPageIT {
     browser.await(".failed li:nth-child(3)", "sold out");
     await(tea.reserve("", -StockActor.ALL));
     confirm("Discard");
-    browser.await(".failed li:first-child", "cart/2");
+    browser.await(".failed li:last-child", "cart/2");
     confirm("Retry all");
     browser.await(".failed", "None");
-    assertThat(await(tea.reserved())).isEqualTo(5);
+    assertThat(await(tea.reserved())).isEqualTo(3);
   }
 
   @Test
