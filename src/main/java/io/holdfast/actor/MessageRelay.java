@@ -423,7 +423,9 @@ final class MessageRelay {
   synchronized List<Message> waiting(ActorCell sender, Collection<MessageSent> outbox) {
     return outbox.stream().map(message -> targets.get(message.call().object())).filter(Objects::nonNull).distinct()
         .map(target -> target.lanes.get(sender)).filter(lane -> lane != null && waits(lane))
-        .flatMap(lane -> lane.messages.stream()).filter(message -> message.isDurable).toList();
+        .flatMap(lane -> lane.messages.stream()).filter(message -> message.isDurable)
+        // one that was taken stays in its lane while a later one of its round waits at the target
+        .filter(message -> message.attempt == null || !message.attempt.answer().succeeded()).toList();
   }
 
   private boolean waits(Lane lane) {
