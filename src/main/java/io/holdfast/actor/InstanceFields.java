@@ -29,10 +29,12 @@ final class InstanceFields {
     @Override
     protected OfClass computeValue(Class<?> type) {
       List<Field> fields = new ArrayList<>();
+      List<Field> lazy = new ArrayList<>();
       for (Class<?> each = type; each != Actor.class; each = each.getSuperclass()) {
         Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::isWatched).forEach(fields::add);
+        Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::mayBeLazy).forEach(lazy::add);
       }
-      return new OfClass(List.copyOf(fields), ConcurrentHashMap.newKeySet());
+      return new OfClass(List.copyOf(fields), List.copyOf(lazy), ConcurrentHashMap.newKeySet());
     }
   };
 
@@ -40,8 +42,9 @@ final class InstanceFields {
   private Actor<?> actor; // of the operation that runs
   private List<Field> watched;
   private List<Seen> before = List.of();
+  private int unsetBefore;
 
-  private record OfClass(List<Field> fields, Set<Field> logged) {
+  private record OfClass(List<Field> fields, List<Field> lazy, Set<Field> logged) {
   }
 
   private record Seen(Field field, Object value, int size, int sample) {
@@ -66,10 +69,29 @@ final class InstanceFields {
         && !field.isSynthetic() && field.trySetAccessible();
   }
 
+  /** Whether it may hold a client or a cache that is made on first use. */
+  private static boolean mayBeLazy(Field field) {
+    return (field.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0 && !field.getType().isPrimitive()
+        && !isWatched(field) && field.trySetAccessible();
+  }
+
+  private int countUnset() {
+    int unset = 0;
+    for (Field field : OF_CLASS.get(actor.getClass()).lazy()) {
+      try {
+        unset += field.get(actor) == null ? 1 : 0;
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException("the field was made accessible", e);
+      }
+    }
+    return unset;
+  }
+
   /** Call this before an operation runs in this instance. */
   void remember(Actor<?> instance) {
     actor = instance;
     before = watched.isEmpty() ? List.of() : watched.stream().map(field -> see(field, actor)).toList();
+    unsetBefore = watched.isEmpty() ? 0 : countUnset();
   }
 
   /**
@@ -100,7 +122,8 @@ final class InstanceFields {
         fills |= was.value() == null || is.value() instanceof Map && is.size() > was.size();
       }
     }
-    if (!changed.isEmpty() && !reads && !(fills && didMore)) {
+    // What changes while a client is made on first use belongs to that, as a flag or the time of its next refresh does.
+    if (!changed.isEmpty() && !reads && !(fills && didMore) && countUnset() >= unsetBefore) {
       throw new Failed("TypeError", "the operation has changed the field " + name(changed.get(0)) + ", which is lost "
           + "when the actor is unloaded, so it had no effect; keep that in the state, or mark a cache transient");
     }

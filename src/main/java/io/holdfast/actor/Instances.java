@@ -4,6 +4,9 @@ import io.holdfast.model.SharedType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -22,13 +25,16 @@ final class Instances {
       return Arrays.stream(fields).allMatch(Field::trySetAccessible) ? fields : null;
     }
   };
-  private static final ClassValue<Boolean> REFERS_TO_ACTOR = new ClassValue<>() {
+  /** The fields in which objects of a class may have an actor. */
+  private static final ClassValue<Field[]> FOR_ACTORS = new ClassValue<>() {
     @Override
-    protected Boolean computeValue(Class<?> type) {
-      return fieldsOf(type).map(Field::getType)
-          .anyMatch(held -> Actor.class.isAssignableFrom(held) || held.isAnnotationPresent(SharedType.class));
+    protected Field[] computeValue(Class<?> type) {
+      return fieldsOf(type).filter(field -> (Actor.class.isAssignableFrom(field.getType())
+          || field.getType().isAnnotationPresent(SharedType.class)) && field.trySetAccessible()).toArray(Field[]::new);
     }
   };
+  /** Of a collection only so many items are looked at, so that a large cache slows no call. */
+  private static final int ITEMS = 8;
 
   private volatile Actor<?> made; // by the factory; what its constructor has set up may refer to it in any way
   private volatile Actor<?> latest; // null before the first operation, and after a failure
@@ -60,17 +66,49 @@ final class Instances {
     return fields;
   }
 
-  private static boolean canCopy(Actor<?> instance) {
+  private boolean canCopy(Actor<?> instance) {
     Field[] all = REFERENCES.get(instance.getClass());
     try {
       for (int i = 0; all != null && i < all.length; i++) {
         Object held = all[i].get(instance);
-        if (held == instance || held != null && REFERS_TO_ACTOR.get(held.getClass())) {
+        if (held == instance || refersToActor(held, null) || hasItemOfOneOperation(held)) {
           return false;
         }
       }
       return all != null;
     } catch (IllegalAccessException | LinkageError unknown) { // a library's field may be of a class that is not there
+      return false;
+    }
+  }
+
+  /** A proxy in such a field is no actor. */
+  private static boolean refersToActor(Object held, Actor<?> except) throws IllegalAccessException {
+    if (held != null) {
+      for (Field field : FOR_ACTORS.get(held.getClass())) {
+        if (field.get(held) instanceof Actor<?> actor && actor != except) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Such as a handler that an operation has put into a map. The next one could not use it. */
+  private boolean hasItemOfOneOperation(Object held) throws IllegalAccessException {
+    if (held == null || held.getClass().getClassLoader() != null) { // a library's class may ask another machine
+      return false;
+    }
+    try {
+      if ((held instanceof Map<?, ?> map ? map.values() : held) instanceof Collection<?> all) {
+        Iterator<?> items = all.iterator();
+        for (int i = 0; i < ITEMS && items.hasNext(); i++) {
+          if (refersToActor(items.next(), made)) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (RuntimeException changedMeanwhile) { // by another thread that shares it
       return false;
     }
   }

@@ -24,6 +24,8 @@ import java.util.Set;
 final class CopyCheck {
   enum Kind {
     DATA,
+    /** It comes back as the declared class, without what its own adds. */
+    SUBCLASS,
     /** In a field that is transient, or that an annotation leaves out. */
     MARKED,
     /** The items are all there, but the collection will behave differently: see {@link CollectionRules}. */
@@ -129,7 +131,8 @@ final class CopyCheck {
         || was instanceof Float number && is.equals(number.doubleValue())) {
       widens = true;
     } else {
-      add(Kind.DATA, where, "holds a " + was.getClass().getName() + ", which would come back as a "
+      Kind kind = is.getClass().isInstance(was) ? Kind.SUBCLASS : Kind.DATA;
+      add(kind, where, "holds a " + was.getClass().getName() + ", which would come back as a "
           + is.getClass().getName() + ". Declare the exact class, or a sealed interface of records", was);
     }
   }
@@ -209,7 +212,7 @@ final class CopyCheck {
   /** A key that comes back as a wider number is no longer found. */
   private boolean isSameKey(Object was, Object is) {
     CopyCheck trial = trial(was, is);
-    return trial.found.isEmpty() && !trial.widens;
+    return !trial.widens && trial.found.stream().allMatch(loss -> loss.kind() == Kind.SUBCLASS);
   }
 
   // ---------------------------------------------------------------- fields

@@ -51,7 +51,7 @@ final class RoundTrip {
 
   /**
    * Requires that a receiver in Java gets what an argument or a result says. What its class does not write was never
-   * meant for the receiver, so this asks less than a state must meet.
+   * meant for the receiver, and of a subclass it expects only the declared class. So this asks less than of a state.
    *
    * @throws IllegalArgumentException if the receiver would get something else
    */
@@ -63,13 +63,15 @@ final class RoundTrip {
       return; // no silent loss: the receiver says so, and one in another language may be able to read it
     }
     Loss data = null;
+    boolean hasSubclass = false; // then the two values differ anyway
     for (Loss loss : CopyCheck.between(object, copy).losses()) {
       if (loss.kind() == Kind.ORDER) {
         throw new IllegalArgumentException(loss.what());
       }
       data = data == null && loss.kind() == Kind.DATA ? loss : data;
+      hasSubclass |= loss.kind() == Kind.SUBCLASS;
     }
-    if (data != null && !conversion.toValue(copy).equals(value)) {
+    if (data != null && !hasSubclass && !conversion.toValue(copy).equals(value)) {
       throw new IllegalArgumentException(data.what());
     }
   }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,8 +199,38 @@ class ActorTest extends Steps {
     }
   }
 
+  static final class LazilyDispatchingActor extends CachingActor {
+    private final transient Map<String, Supplier<Integer>> handlers = new HashMap<>();
+
+    @Override
+    public Future<Integer> count() {
+      return Future.succeededFuture(handlers.computeIfAbsent("add", name -> this::add).get());
+    }
+  }
+
+  /** Its service has a proxy, which is no way back to the actor. */
+  static final class ServedActor extends CachingActor {
+    record Service(Tally other) {
+    }
+
+    final Service service = new Service(() -> Future.succeededFuture(0));
+  }
+
+  static final class ConnectingActor extends CachingActor {
+    private Object client;
+    private boolean isConnected;
+
+    @Override
+    public Future<Integer> count() {
+      client = isConnected ? client : new Object();
+      isConnected = true;
+      return super.count();
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(classes = {CachingActor.class, HelpedActor.class, DispatchingActor.class})
+  @ValueSource(classes = {CachingActor.class, HelpedActor.class, DispatchingActor.class, LazilyDispatchingActor.class,
+      ServedActor.class, ConnectingActor.class})
   void fieldsServeTheNextOperationAlsoIfTheyReferToTheActor(Class<? extends Tally> type) {
     Tally tally = ActorKit.<Tally>of(type, "1").actor();
     assertThat(Stream.generate(() -> tally.count().result()).limit(3)).containsExactly(1, 2, 3);

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.holdfast.actor.Keeper.Counter;
 import io.holdfast.actor.Keeper.KeeperActor;
 import io.holdfast.actor.Keeper.Point;
@@ -14,6 +15,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.KeptHost;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -184,6 +186,46 @@ class StatesComeBackTest {
       actor.send(Keeper.class, "2", other -> other.put(Things.of(new TreeSet<>(Comparator.reverseOrder()))));
       return null;
     }).cause()).isInstanceOf(BadArguments.class).hasMessageContaining("Things.sorted would come back without");
+  }
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  static class Pet {
+    public String name = "rex";
+  }
+
+  static class Dog extends Pet {
+    public int tricks = 2;
+  }
+
+  @SharedType("kennel")
+  interface Kennel {
+    Future<List<Pet>> swap(Pet pet);
+
+    Future<Pet> first();
+  }
+
+  static final class KennelActor extends Actor<ActorTest.Count> implements Kennel {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<List<Pet>> swap(Pet pet) {
+      return Future.succeededFuture(List.of(new Dog()));
+    }
+
+    @Override
+    public Future<Pet> first() {
+      return Future.succeededFuture(new Dog());
+    }
+  }
+
+  @Test
+  void anArgumentOrResultOfASubclassArrivesAsItsDeclaredClass() {
+    Kennel kennel = ActorKit.<Kennel>of(KennelActor.class, "1").actor();
+    assertThat(kennel.swap(new Dog()).result()).extracting(pet -> pet.name).containsExactly("rex");
+    assertThat(kennel.first().result()).isExactlyInstanceOf(Pet.class);
   }
 
   @Test
