@@ -68,8 +68,11 @@ class Method:
                            "run; name the class in the annotation, or pass plain data" % (self.name, unknown))
         return args, named
 
-    def result_data(self, result: Any) -> Any:
-        return result if type(result) in PLAIN else to_call(result, self._result)
+    def result_sent(self, result: Any, data_only: bool) -> Any:
+        """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
+        if type(result) in PLAIN or not converts(self._result) or not data_only and _can_be_pickled(result):
+            return result
+        return to_call(result, self._result)
 
     def result_of(self, data: Any) -> Any:
         """The call has taken effect. So a result that does not fit this version of the class stays data."""

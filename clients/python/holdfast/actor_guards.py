@@ -31,7 +31,9 @@ class _Part(NamedTuple):
             if self.live == self.saved:
                 return False
             if self.owner is not None:
-                return _without_caches(self.owner, self.live) != _without_caches(self.owner, self.saved)
+                live, saved = _without_caches(self.owner, self.live), _without_caches(self.owner, self.saved)
+                made = {name for name, each in live.items() if saved.get(name) is None and not _is_data(each)}
+                return {**live, **dict.fromkeys(made)} != {**saved, **dict.fromkeys(made)}  # such as a connection
             if type(self.live) is collections.defaultdict and self.live.default_factory:  # reading adds entries
                 blank = self.live.default_factory()
                 return bool(self.saved != {key: item for key, item in list(self.live.items())
@@ -277,13 +279,18 @@ def _own(value: Any) -> Dict[str, Any]:
 
 def freeze(actor: Any) -> None:
     """A thread or task that still has the instance may read its state, but no longer change it."""
-    seen: Set[int] = set()
+    seen: Dict[int, Tuple[Any, Any]] = {}  # each with its original, whose id must not be used again
 
     def frozen(value: Any, depth: int) -> Any:
-        kind = type(value)
-        if kind in PLAIN or depth > DEEPEST or is_mutable(value) and id(value) in seen:  # then the call fails anyway
+        if type(value) in PLAIN or depth > DEEPEST:
             return value
-        seen.add(id(value))
+        if id(value) not in seen:
+            seen[id(value)] = value, value  # if it contains itself, the call fails anyway
+            seen[id(value)] = value, copied(value, depth)
+        return seen[id(value)][1]
+
+    def copied(value: Any, depth: int) -> Any:
+        kind = type(value)
         if kind is dict:
             return _read_only(dict)({key: frozen(item, depth + 1) for key, item in list(value.items())})
         if kind in COLLECTIONS:

@@ -6,14 +6,18 @@ import traceback
 from collections import Counter, deque
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, is_dataclass, replace
+from datetime import date, datetime, timedelta
+from decimal import Decimal
 from time import monotonic
 from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Tuple, Type, TypeVar, cast
 from urllib.parse import unquote
+from uuid import UUID
 
 from . import actor_turns
 from ._operations import ObjectOperations
 from .actor_calls import Method, Mismatch
 from .actor_names import Key, actor_at
+from .actor_values import COLLECTIONS, PLAIN
 from .actors import Actor, Effects, Message, Recorder, split
 from .errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable
 from .times import Span, in_ms
@@ -250,7 +254,7 @@ class ActorKit(Generic[A]):
         version, state = copy.deepcopy(self._states.get(name, (0, {})))
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
-                "now_ms": self._now_ms}
+                "now_ms": self._now_ms, "data_only": True}
         self._running.append(name)
         began = monotonic()
         try:
@@ -334,7 +338,15 @@ def _checked(call: Message, method: Optional[Method]) -> Message:
 def _reply(error: Exception) -> Dict[str, Any]:
     """What a host tells an actor of the error of another object."""
     name = type(error).__name__
-    return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error)}
+    return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error),
+            "attributes": {its: each for its, each in vars(error).items() if _is_data(each)}}
+
+
+def _is_data(value: Any, depth: int = 7) -> bool:
+    if type(value) in (dict, *COLLECTIONS):
+        parts = [*value, *value.values()] if type(value) is dict else value
+        return depth >= 0 and all(_is_data(each, depth - 1) for each in parts)
+    return depth >= 0 and type(value) in (*PLAIN, Decimal, UUID, date, datetime, timedelta)
 
 
 def _least_bytes(data: Any) -> int:

@@ -124,7 +124,7 @@ def _known(actors: Tuple[Any, ...]) -> Dict[Any, Any]:
     for actor in actors:
         for module in _modules(actor):
             for each in list(module.values()):
-                if isinstance(each, type) and (each.__module__ == module["__name__"] or dataclasses.is_dataclass(each)
+                if isinstance(each, type) and (dataclasses.is_dataclass(each)
                                                or issubclass(each, (enum.Enum, tuple, Exception))):
                     _collect(each, found)
         for method in actor._methods.values():
@@ -132,6 +132,8 @@ def _known(actors: Tuple[Any, ...]) -> Dict[Any, Any]:
                 _collect(hint, found)
     known: Dict[Any, Any] = {}
     for each in found:
+        if any("__call__" in vars(base) or "__del__" in vars(base) for base in each.__mro__):
+            continue  # a pickle could run these with arguments and attributes of its choice
         if issubclass(each, (enum.Enum, Exception)) or (each.__reduce__ is object.__reduce__
                                                         and each.__reduce_ex__ is object.__reduce_ex__):
             known[each.__module__, each.__qualname__] = each

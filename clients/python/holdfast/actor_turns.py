@@ -21,7 +21,7 @@ class Unfit(Exception):
 
 
 class Outcome(NamedTuple):
-    """`result` is its data. `effects` is None if the method has only read."""
+    """`result` is as it travels. `effects` is None if the method has only read."""
 
     result: Any
     effects: Optional[Dict[str, Any]]
@@ -47,7 +47,10 @@ def only_reads(method: Any) -> bool:
 
 def error_in(reply: Dict[str, Any]) -> BaseException:
     """The exception for what another object has answered."""
-    return error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
+    error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
+    vars(error).update({name: each for name, each in (reply.get("attributes") or {}).items()
+                        if not hasattr(error, name)})
+    return error
 
 
 def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:
@@ -94,7 +97,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if refusal is not None:
         raise refusal
     own.check(members)
-    result = result if method is None else method.result_data(result)
+    result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     state = _changed(kind, values, _initial(kind) if effects.deleted else before)
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages):

@@ -11,7 +11,7 @@ import functools
 import types
 import typing
 import uuid
-from typing import Any, Callable, Dict, NamedTuple, Optional, Set, Tuple, TypeVar
+from typing import Any, Callable, Dict, NamedTuple, Optional, Tuple, TypeVar
 
 from .actor_pickles import StandIn
 
@@ -87,7 +87,6 @@ class Writer:
 
     def __init__(self, is_call: bool = False) -> None:
         self._is_call, self._depth = is_call, 0
-        self._seen: Set[int] = set()
 
     def write(self, value: Any, hint: Any) -> Any:
         """@raises TypeError: if the data would not become the same value again"""
@@ -104,18 +103,10 @@ class Writer:
         if form is not None and value.__class__ != form.kind:
             raise TypeError("it has a %s where its annotation says %s; convert it"
                             % (type(value).__name__, form.kind.__name__))
-        if not self._is_call and is_mutable(value):
-            self._require_first(value)
         self._depth += 1
         data = _each(value, inner, self.write) if form is None else form.write(value, self.write)
         self._depth -= 1
         return data
-
-    def _require_first(self, value: Any) -> None:
-        if id(value) in self._seen:
-            raise TypeError("the state has the same %s in two places, and would come back with two separate ones; "
-                            "store a copy, or its key, in one of them" % type(value).__name__)
-        self._seen.add(id(value))
 
 
 def is_mutable(value: Any) -> bool:

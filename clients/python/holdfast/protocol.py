@@ -397,6 +397,8 @@ class Session:
             "language": "python",
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
+        if not settings.instances:
+            wish["data_only"] = True
         if settings.idle is not None:
             wish["idle"] = int(settings.idle * 1000)
         if settings.user is not None:

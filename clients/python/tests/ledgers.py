@@ -39,6 +39,16 @@ class Gift(Line):
     wish: str = ""
 
 
+@dataclasses.dataclass
+class Shell:
+    def __call__(self) -> None:
+        """A pickle could call this."""
+
+
+class Service:
+    """No annotation names it."""
+
+
 class Point(NamedTuple):
     x: int
 
@@ -86,6 +96,18 @@ class Ledger(holdfast.Actor, type="ledger"):
     @holdfast.reads
     def fail(self) -> None:
         self.overdraw("own")
+
+    @holdfast.reads
+    def refuse(self) -> None:
+        error = Overdrawn(self.key, missing=Price(Decimal(5)))
+        vars(error).update(limits={"day": [Decimal("1.5")]}, type="own")
+        raise error
+
+    def attributes(self) -> Any:
+        try:
+            self.ask(Ledger, "asked").refuse()
+        except holdfast.Failed as failed:
+            return failed.type, vars(failed)["limits"], hasattr(failed, "missing")
 
     def question(self) -> str:
         try:
@@ -153,16 +175,12 @@ class Draw:
                 for each in self._some(lambda: [self.line()] * 2 if self._is_odd() else self._some(self.line))}
 
 
-def exactly(value: Any, seen: Optional[list[Any]] = None) -> Any:
-    """Equal only for values with the same classes and attributes. With `seen`, also with the same parts shared."""
-    if seen is not None and isinstance(value, (list, dict, set, Line)):
-        if any(each is value for each in seen):
-            return "again"
-        seen.append(value)
+def exactly(value: Any) -> Any:
+    """Equal only for values with the same classes and attributes."""
     if dataclasses.is_dataclass(value):
-        return type(value), {name: exactly(each, seen) for name, each in vars(value).items()}
+        return type(value), {name: exactly(each) for name, each in vars(value).items()}
     if isinstance(value, dict):
-        return type(value), [(exactly(key, seen), exactly(each, seen)) for key, each in value.items()]
+        return type(value), [(exactly(key), exactly(each)) for key, each in value.items()]
     if isinstance(value, (list, tuple, set, frozenset)):
-        return type(value), [exactly(each, seen) for each in value]
+        return type(value), [exactly(each) for each in value]
     return repr(value)

@@ -103,10 +103,31 @@ class RoomTest(unittest.TestCase):
         self.assertEqual((1, {"old": [Post()]}, []), (room.count, room.posts, self.kit.sent))
 
     def test_a_state_that_would_change_is_refused(self) -> None:
-        self.assertRaisesRegex(TypeError, "same list in two places", self.run_in_room,
-                               lambda room, _: room.posts.update(new=room.posts["old"]))
         self.assertRaisesRegex(TypeError, "'author', which is no field", self.run_in_room,
                                lambda room, _: setattr(room.posts["old"][0], "author", "ann"))
+
+    def test_one_value_may_be_in_two_places(self) -> None:
+        held: list[Any] = []
+
+        def share(room: Room, _: Any) -> None:
+            held.append(room)
+            room.posts["new"] = room.posts["old"]
+        self.run_in_room(share)
+        self.assertEqual({"old": [Post()], "new": [Post()]}, self.kit.state.posts)
+        self.assertRaisesRegex(RuntimeError, "has ended", held[0].posts["new"].clear)
+
+    def test_a_dependency_may_connect_on_first_use(self) -> None:
+        @dataclasses.dataclass
+        class Mailer:
+            connection: Any = None
+
+        class Desk(holdfast.Actor, type="desk"):
+            mailer = Mailer()
+
+            def mail(self) -> None:
+                self.mailer.connection = self.mailer.connection or object()
+        holdfast.ActorKit(Desk, 1).actor.mail()
+        self.assertIsNotNone(Desk.mailer.connection)
 
     def test_a_message_to_a_built_in_type_is_the_call_of_its_proxy(self) -> None:
         minute = timedelta(minutes=1)

@@ -12,14 +12,15 @@ import unittest
 import uuid
 from datetime import datetime, timezone
 from decimal import Decimal
+from multiprocessing.managers import BaseManager
 from typing import Any, Callable, Iterator
 from unittest import mock
 
 import holdfast
-from holdfast import actor_worker
+from holdfast import actor_names, actor_worker
 
 from .host import FULL, PACKAGES, starts_hosts
-from .ledgers import Colour, Crowd, Draw, Ledger, Line, Overdrawn, Point, Price, exactly
+from .ledgers import Colour, Crowd, Draw, Ledger, Line, Overdrawn, Point, Price, Service, Shell, exactly
 from .seeds import SEED
 
 LINE = Line(Price(Decimal("1.10"), Colour.RED), datetime(2020, 1, 1, tzinfo=timezone.utc), {"a"})
@@ -41,6 +42,14 @@ class Order(holdfast.Actor, type="order"):
 
     def shipped(self):
         return self.done
+
+    @holdfast.reads
+    def size(self) -> Size:
+        return Size.BIG
+
+    def asked(self):
+        holdfast.actor_names.defined.clear()  # as in a worker that lacks the class of the other actor
+        return repr(self.ask("order/asked").size())
 '''
 MODEL = '''
 import dataclasses, enum
@@ -84,7 +93,7 @@ class Everywhere:
                 self.assertIn("cannot be stored", str(refusal))
                 refused += 1
             self.restart()
-            self.assertEqual(exactly(kept, []), exactly((ledger.kept(), ledger.others()), []))
+            self.assertEqual(exactly(kept), exactly((ledger.kept(), ledger.others())))
         self.assertTrue(0 < refused < self.rounds * 0.8, refused)
 
     def test_random_arguments_and_results_are_the_same(self: Any) -> None:
@@ -119,6 +128,7 @@ class Everywhere:
 
     def test_the_error_of_a_question_is_described(self: Any) -> None:
         self.assertEqual("Overdrawn", self.actor("asker").question())
+        self.assertEqual(("Overdrawn", {"day": [Decimal("1.5")]}, False), self.actor("asker").attributes())
 
 
 class InTheKitTest(Everywhere, unittest.TestCase):
@@ -181,7 +191,23 @@ class OnAHostTest(Everywhere, unittest.TestCase):
         with holdfast.Manager(self.host.bridge, self.host.key, instances=True) as trusting:
             self.assertEqual((LINE, ()), trusting.actor("ledger", "echo").echo(LINE))
 
+    def test_a_caller_that_opens_instances_gets_them_without_the_class(self) -> None:
+        class Standard(BaseManager):
+            pass
+        Standard.register("ledger")
+        host, _, port = self.host.python.rpartition(":")
+        standard: Any = Standard((host, int(port)), self.host.key)
+        standard.connect()
+        self.assertEqual((LINE, (Colour.RED,)), standard.ledger("echo").echo(LINE, Colour.RED))
+        with holdfast.Manager(self.host.bridge, self.host.key, instances=True) as trusting:
+            with mock.patch.dict(actor_names.defined, clear=True):
+                self.assertEqual((LINE, ()), trusting.actor("ledger", "echo").echo(LINE))
+        with self.worker(shop=SHOP % ("before", "Item"), before=MODEL % "Item"):
+            self.assertEqual(("<Size.BIG: 2>", 2), (self.m.actor("order", 2).asked(), self.m.actor("order", 2).size()))
+
     def test_an_unknown_instance_fails_only_its_call(self) -> None:
+        for unsafe in Shell(), Service():
+            self.assertRaisesRegex(TypeError, "cannot open that class", self.actor("echo").untyped, unsafe)
         self.assertRaisesRegex(TypeError, "instance of unittest.loader", self.actor("echo").untyped,
                                [unittest.TestLoader()])
 

@@ -179,7 +179,8 @@ final class WorkerTurn {
         .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
     ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
-        home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs());
+        home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs(),
+        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())));
     // Only so many reminders run at a time, so one that waited would hold up those of other types.
     return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named),
         Value.of(!(call instanceof ReminderCall)));

@@ -194,7 +194,7 @@ final class Admission {
 
   private void open(String replyAddress, Handshake.Login request, Principal proved) {
     accept(replyAddress, request, proved, setup.host().sessions().open(request.leaseMs(), proved.name(),
-        client(request), connection), false);
+        client(request), !request.pickles() || request.dataOnly(), connection), false);
   }
 
   private ClientInfo client(Handshake.Login request) {

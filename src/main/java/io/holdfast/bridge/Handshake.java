@@ -45,10 +45,11 @@ public final class Handshake {
    * @param idleMs the client promises to send something at least so often; 0 for no such promise
    * @param frameBytes the longest frame that the client takes
    * @param pickles whether values travel as pickles
+   * @param dataOnly whether the client, although it reads pickles, opens no instances in them
    * @param confirms whether the client confirms answers
    */
   public record Login(byte[] challenge, byte[] nonce, byte[] key, Optional<Users.UserClaim> claim, String name,
-      String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, boolean confirms,
+      String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, boolean dataOnly, boolean confirms,
       Optional<Resume> resume) {
   }
 
@@ -107,7 +108,7 @@ public final class Handshake {
     }
     return new Login(given, nonce, key, claim, optionalText(body, "name"), optionalText(body, "language"),
         number(body, "lease", DEFAULT_LEASE_MS), number(body, "idle", 0), frameBytes(body), flag(body, "pickles"),
-        flag(body, "confirms"), resume);
+        flag(body, "data_only"), flag(body, "confirms"), resume);
   }
 
   private static int frameBytes(DictValue body) {

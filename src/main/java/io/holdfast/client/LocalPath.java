@@ -20,7 +20,7 @@ final class LocalPath implements CallPath, Session.Attachment {
   }
 
   private Session open() {
-    return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), this);
+    return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), true, this);
   }
 
   @Override

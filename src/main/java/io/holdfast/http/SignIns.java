@@ -173,7 +173,7 @@ final class SignIns {
   private void begin(RoutingContext request, SignedIn next, Principal who, ClientInfo client, long leaseMs,
       Map<Value, Value> more) {
     makeRoom();
-    next.is(who, host.sessions().open(leaseMs, who.name(), client, new Session.Attachment() {
+    next.is(who, host.sessions().open(leaseMs, who.name(), client, true, new Session.Attachment() {
       @Override
       public Future<Void> displaced() { // never: nobody is told the secret, so no other connection can resume it
         return Future.succeededFuture();

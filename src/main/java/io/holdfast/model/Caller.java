@@ -24,6 +24,13 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static final String OF_MESSAGES = "$actors";
 
+  /**
+   * Ends the id of a session whose client opens no instances of Python classes. It is in the id because only that goes
+   * with a call to every host. Hosts of 0.3 leave it out, and their clients get what they always got.
+   */
+  @ApiStatus.Internal
+  public static final String DATA_ONLY = "-d";
+
   private static final Caller ANONYMOUS = new Caller(null, "", Call.NOT_REPEATED, 0);
 
   /**
@@ -57,6 +64,12 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static boolean isOfOtherPartition(String session) {
     return isOfMessages(session) && session.length() > OF_MESSAGES.length();
+  }
+
+  /** Whether the client of this session opens no instances of Python classes. @param session null for none */
+  @ApiStatus.Internal
+  public static boolean takesOnlyData(String session) {
+    return session == null || session.endsWith(DATA_ONLY);
   }
 
   /** A caller without a session. */

@@ -3,12 +3,14 @@ package io.holdfast.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
+import io.holdfast.model.Caller;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AuthenticationTest extends BridgeHost {
@@ -42,6 +44,13 @@ class AuthenticationTest extends BridgeHost {
         challenge, NONCE));
     assertThat(answer.getLong("lease")).isEqualTo(5000);
     assertThat(answer.getBoolean("resumed")).isFalse();
+  }
+
+  @Test
+  void onlyAClientThatReadsPicklesGetsInstancesAndOnlyIfItDoesNotDecline() {
+    assertThat(Stream.of("{}", "{\"pickles\":true}", "{\"pickles\":true,\"data_only\":true}")
+        .map(wish -> stranger().authenticate(new JsonObject(wish)).getString("session")).map(Caller::takesOnlyData))
+        .containsExactly(true, false, true);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.holdfast.host.routing;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Call;
@@ -147,7 +148,7 @@ public final class ObjectsAddress {
     Long lease = body.getLong("lease");
     switch (operation) {
       case "open":
-        Session opened = sessions.open(lease == null ? DEFAULT_LEASE_MS : lease, renewal);
+        Session opened = sessions.open(lease == null ? DEFAULT_LEASE_MS : lease, "", ClientInfo.NONE, true, renewal);
         sessions.detach(opened, renewal);
         return opened.kept().map(kept -> new JsonObject().put("session", opened.id()).put("lease", opened.leaseMs())
             .put("secret", Base64.getEncoder().encodeToString(opened.secret())).put("address", ownSessions));

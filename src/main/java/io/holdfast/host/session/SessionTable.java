@@ -108,10 +108,17 @@ public final class SessionTable implements LoggedSessions {
 
   /** As above. @param user only that user may resume the session; empty if the client used the shared key */
   public Session open(long leaseMs, String user, ClientInfo client, Session.Attachment attachment) {
+    return open(leaseMs, user, client, false, attachment);
+  }
+
+  /** As above. @param takesOnlyData see {@link Caller#DATA_ONLY} */
+  public Session open(long leaseMs, String user, ClientInfo client, boolean takesOnlyData,
+      Session.Attachment attachment) {
     if (leaseMs < 0 || leaseMs > longestLeaseMs) {
       throw new BadArguments("the lease of a session must be 0 to " + longestLeaseMs + " ms, not " + leaseMs);
     }
-    SessionOpened opened = new SessionOpened(ids.get(), secrets.get(), leaseMs, user);
+    String id = ids.get() + (takesOnlyData ? Caller.DATA_ONLY : "");
+    SessionOpened opened = new SessionOpened(id, secrets.get(), leaseMs, user);
     Promise<Void> kept = Promise.promise();
     Session session = add(opened, client, attachment, kept.future());
     (cluster == null || leaseMs == 0 && isKeptHere() ? keep(opened) : cluster.open(session)).onComplete(kept);

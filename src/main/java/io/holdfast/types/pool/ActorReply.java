@@ -2,7 +2,23 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ForeignValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.PythonInstance;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What another object has answered an actor in a worker. An error is data here, so that the worker can tell it from a
@@ -10,14 +26,48 @@ import io.holdfast.value.Value;
  *
  * @param code of the error, such as {@code Failed}; empty for a result
  * @param type the class of the exception, if the code is {@code Failed}
+ * @param attributes those of a Python exception that are plain data. Any worker can open these
  */
-public record ActorReply(Value result, String code, String type, String message) {
+public record ActorReply(Value result, String code, String type, String message,
+    @AbsentIfEmpty Optional<DictValue> attributes) {
+  private static final long HEAVIEST_ATTRIBUTES = 4_096;
+  private static final int DEEPEST_ATTRIBUTE = 8;
   private static final int LONGEST_MESSAGE = 4_096;
 
   /** The reply for an error. */
   public static ActorReply of(HoldfastException error) {
     String message = error.getMessage();
     return new ActorReply(Value.none(), error.code().label(), error instanceof Failed failed ? failed.type() : "",
-        message.length() <= LONGEST_MESSAGE ? message : message.substring(0, LONGEST_MESSAGE) + "…");
+        message.length() <= LONGEST_MESSAGE ? message : message.substring(0, LONGEST_MESSAGE) + "…",
+        error instanceof Failed failed ? attributesOf(failed) : Optional.empty());
+  }
+
+  private static Optional<DictValue> attributesOf(Failed error) {
+    PythonInstance raised = error.instance() instanceof Value value ? PythonInstance.of(value) : null;
+    Map<Value, Value> kept = new LinkedHashMap<>();
+    long room = HEAVIEST_ATTRIBUTES;
+    if (raised != null && raised.built() instanceof DictValue all) {
+      for (Map.Entry<Value, Value> each : all.entries().entrySet()) {
+        Value both = Value.list(each.getKey(), each.getValue());
+        long weight = Weight.of(both, room);
+        if (weight < room && each.getKey() instanceof StringValue && isData(both, DEEPEST_ATTRIBUTE)) {
+          kept.put(each.getKey(), each.getValue());
+          room -= weight;
+        }
+      }
+    }
+    return kept.isEmpty() ? Optional.empty() : Optional.of(new DictValue(kept));
+  }
+
+  private static boolean isData(Value value, int depth) {
+    if (value instanceof ForeignValue foreign) {
+      return foreign.parts() instanceof StringValue; // such as a Decimal or a date
+    }
+    Collection<Value> parts = value instanceof ListValue list ? list.items()
+        : value instanceof TupleValue tuple ? tuple.items()
+        : value instanceof SetValue set ? set.members()
+        : value instanceof DictValue dict
+            ? Stream.concat(dict.entries().keySet().stream(), dict.entries().values().stream()).toList() : List.of();
+    return depth >= 0 && !(value instanceof RefValue) && parts.stream().allMatch(part -> isData(part, depth - 1));
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -115,10 +116,10 @@ final class ActorTask {
     messages = calls;
   }
 
-  /** With the origin, by which a cycle is refused. */
-  CallData question(ObjectCall call, long nowMs) {
-    return new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()), Caller.anonymous(),
-        nowMs + LONGEST_ASK_MS, null, origin);
+  /** With the origin, by which a cycle is refused. @param session the worker's: it decides the form of the result */
+  CallData question(ObjectCall call, String session, long nowMs) {
+    return new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()),
+        new Caller(session, "", Call.NOT_REPEATED, 0), nowMs + LONGEST_ASK_MS, null, origin);
   }
 
   ActorOutcome<Value> outcome(TaskAnswer<Value> answer) {

@@ -494,11 +494,11 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   @Override
   public Future<ActorReply> actorAsks(String worker, long task, ObjectCall question) {
     ActorTask method = takenActor(worker, task);
-    CallData call = method.question(question, nowMs());
+    CallData call = method.question(question, requireHolder().session(), nowMs());
     Future<ActorReply> reply = awaitHost(host -> host.read(call), answer -> {
       method.asks(-1);
       return answer.failed() ? ActorReply.of(Call.errorOf(answer.cause()))
-          : new ActorReply(answer.result(), "", "", "");
+          : new ActorReply(answer.result(), "", "", "", Optional.empty());
     });
     method.asks(1);
     return reply;
