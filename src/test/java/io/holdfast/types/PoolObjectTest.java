@@ -802,6 +802,54 @@ class PoolObjectTest {
   }
 
   @Test
+  void theTimeLimitAlsoEndsTheWaitForAMethodWithoutACaller() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    KitCall call = act("cart", "1", Optional.of(5_000L));
+    task(take("w1"));
+    call.cancel();
+    KitCall over = kit.callAnonymously("actor_worker", "cart", "1");
+    kit.passTime(4_999);
+    assertThat(over.isAnswered()).isFalse();
+    kit.passTime(1);
+    assertThat(over.result()).isEqualTo(Value.none());
+  }
+
+  @Test
+  void methodsThatNobodyWaitsForCountUntilTheirWorkerAnswersOrIsLost() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    List<KitCall> calls = IntStream.range(0, 256).mapToObj(key -> act("cart", "" + key, Optional.of(5_000L))).toList();
+    List<DictValue> taken = takeAll("threads");
+    calls.subList(0, 100).forEach(KitCall::cancel);
+    kit.passTime(5_000);
+    IntStream.range(0, 256).forEach(key -> act("cart", "" + key, Optional.empty()));
+    assertThat(takeAll("w1")).isEmpty();
+    kit.call("threads", "", "take", id("w1"), List.of(answer(taken.get(0), 1), answer(taken.get(255), 1)), 0, 0)
+        .result();
+    assertThat(takeAll("w1")).hasSize(2);
+    kit.endSession("threads");
+    assertThat(takeAll("w1")).hasSize(254);
+  }
+
+  @Test
+  void aSuspectThatHangsLetsTheNextOneBegin() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    IntStream.range(0, 3).forEach(key -> act("cart", "" + key, Optional.empty()));
+    for (String session : List.of("first", "second")) {
+      assertThat(takeAll(session)).hasSize(3);
+      kit.passTime(2_000);
+      kit.endSession(session);
+    }
+    assertThat(takeAll("w1")).hasSize(1);
+    kit.passTime(9_999);
+    assertThat(takeAll("w1")).isEmpty();
+    kit.passTime(1);
+    assertThat(takeAll("w1")).hasSize(1);
+  }
+
+  @Test
   void sessionsThatEndTogetherCostAnActorOneTry() {
     attach("w1");
     offerActor("cart", "add", "").result();

@@ -11,6 +11,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,6 +22,8 @@ final class ActorTask {
   static final int TRIES = 5;
   /** One loss says nothing: workers are killed for many reasons, and suspects run one after the other. */
   private static final int LOSSES_OF_SUSPECT = 2;
+  /** A suspect that has run for so long lets the next one begin. It is twice the time in which a loss is noticed. */
+  static final long TRIAL_MS = 10_000;
   /** Of one type that no worker offers. Further ones wait at their actors, and leave the pool to other calls. */
   static final int MOST_WITHOUT_WORKER = 1_000;
   /** The sessions of killed processes end one by one, and each may be given the method first. That is one loss. */
@@ -32,10 +35,11 @@ final class ActorTask {
   private List<ObjectCall> messages = List.of(); // of the present attempt
   private int losses;
   private long lostAtMs;
-  private PoolWorker worker; // null unless one runs it for a caller
+  private PoolWorker worker; // null unless one runs it
   private int asks; // that it waits for
   private boolean isCounted; // at that worker
-  private Clock.Timer limit;
+  private boolean isOnTrial; // it keeps other suspects from that worker
+  private final List<Clock.Timer> timers = new ArrayList<>(0);
   private WaitLine mourners; // wait until no worker runs it; null if nobody ever did
 
   /** @param origin the operation of the actor */
@@ -53,25 +57,33 @@ final class ActorTask {
     worker = taker;
     messages = List.of();
     asks = 0;
+    isOnTrial = isSuspect();
     count();
   }
 
-  /** @param timer ends this attempt at the time limit */
-  void limit(Clock.Timer timer) {
-    limit = timer;
+  /** @param timer is stopped with this attempt */
+  void own(Clock.Timer timer) {
+    timers.add(timer);
   }
 
-  /** This attempt is over, or nobody waits for it any more. */
+  /** It may hang, and must not hold up the other suspects for ever. */
+  void endTrial() {
+    if (isCounted) {
+      worker.count(turn.type(), false, 1);
+      worker.count(turn.type(), isOnTrial, -1);
+    }
+    isOnTrial = false;
+  }
+
+  /** Its worker has answered, or is lost. Until then the method has a thread there, whether or not anybody waits. */
   void stops() {
     if (isCounted) {
-      worker.count(turn.type(), isSuspect(), -1);
+      worker.count(turn.type(), isOnTrial, -1);
     }
-    if (limit != null) {
-      limit.stop();
-    }
+    timers.forEach(Clock.Timer::stop);
+    timers.clear();
     isCounted = false;
     worker = null;
-    limit = null;
   }
 
   /** While it waits for an answer, it leaves its place to others: one of them may be what it has asked. */
@@ -83,7 +95,7 @@ final class ActorTask {
   private void count() {
     if (worker != null && isCounted != (asks == 0)) {
       isCounted = asks == 0;
-      worker.count(turn.type(), isSuspect(), isCounted ? 1 : -1);
+      worker.count(turn.type(), isOnTrial, isCounted ? 1 : -1);
     }
   }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param version of the class that has stored the state; 0 if none is stored
  * @param reminders when each comes next, by name
  * @param nowMs the host's wall clock. Times are in milliseconds since 1970
- * @param waitsForCode true for a reminder, and for a message to an actor. A worker that cannot read their arguments
- *     answers with {@code lacks} alone, and they wait for one that can
+ * @param waitsForCode true for a reminder, and for a message to an actor, unless their sender handles refusals. A
+ *     worker that cannot read their arguments answers with {@code lacks} alone, and they wait for one that can
  * @param timeLimitMs how long the method may run; the pool sees to that
  * @param dataOnly true if the caller opens no instances, so that the worker should convert the result to data
  */

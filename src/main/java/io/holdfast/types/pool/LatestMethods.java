@@ -21,7 +21,7 @@ final class LatestMethods {
   void add(PendingTask task) {
     PendingTask earlier = byActor.put(actorOf(task), task);
     if (earlier != null) {
-      remove(earlier);
+      release(earlier);
     }
   }
 
@@ -31,12 +31,20 @@ final class LatestMethods {
     return task != null && task.isTaken() ? task : null;
   }
 
-  /** Its caller has left, and its worker goes on. */
-  void abandon(PendingTask task) {
+  /** Its caller has left, with or without an answer. Its worker may go on. */
+  void ended(PendingTask task) {
+    if (!task.isAtWorker()) {
+      remove(task);
+      return;
+    }
     if (abandoned.size() >= MOST_ABANDONED) { // they are never answered
       remove(abandoned.values().iterator().next());
     }
     abandoned.put(task.id(), task);
+  }
+
+  boolean isAbandoned(PendingTask task) {
+    return abandoned.containsKey(task.id());
   }
 
   /** The worker has finished a call that was abandoned. */
@@ -51,8 +59,14 @@ final class LatestMethods {
     abandoned.values().stream().filter(which).toList().forEach(this::remove);
   }
 
-  void remove(PendingTask task) {
+  private void remove(PendingTask task) {
     abandoned.remove(task.id());
+    task.actor().stops();
+    release(task);
+  }
+
+  /** Its actor need not wait for it any more. */
+  void release(PendingTask task) {
     byActor.remove(actorOf(task), task);
     task.actor().forgotten();
   }

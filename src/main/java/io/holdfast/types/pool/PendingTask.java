@@ -99,6 +99,11 @@ final class PendingTask {
     return taker != null;
   }
 
+  /** Whether a worker has taken it, and has not answered. */
+  boolean isAtWorker() {
+    return taker != null && answer == null;
+  }
+
   /** Whether a worker has ever begun to run it. */
   boolean hasBegun() {
     return attempts > 0;

@@ -192,9 +192,6 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     tasks.requireRoom(task.weight());
     Future<T> answer = task.caller().park(Wait.forever(), task::isOver, () -> null, () -> {
       end(task);
-      if (task.actor() != null) {
-        methods.remove(task);
-      }
       return reader.apply(task);
     }, () -> giveUp(task));
     if (task.runsOnce()) {
@@ -211,6 +208,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private void end(PendingTask task) {
     over++;
     tasks.remove(task);
+    if (task.actor() != null) {
+      methods.ended(task);
+    }
     if (task.hasBegun()) {
       commit(new TaskOver(task.id())); // a repeat of the call gets the same answer
     }
@@ -221,11 +221,6 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     end(task);
     if (task.isTaken()) {
       task.worker().abandon(task.id());
-    }
-    if (task.actor() != null && task.isTaken() && !task.isOver()) {
-      methods.abandon(task);
-    } else if (task.actor() != null) {
-      methods.remove(task);
     }
   }
 
@@ -372,25 +367,29 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       weight += task.weight();
       given.tasks.add(task);
       all.add(tasks.take(task, worker, session, nowMs()));
-      limitTime(task);
+      if (task.actor() != null) {
+        setTimers(task, task.actor());
+      }
     }
     latest = given;
     commit(new TasksTaken(worker.number(), given.tasks.stream().map(PendingTask::id).toList()));
     return all;
   }
 
-  private void limitTime(PendingTask task) {
-    ActorTurn turn = task.actor() == null ? null : task.actor().turn();
-    if (turn != null && turn.timeLimitMs().isPresent()) {
-      task.actor().limit(after(turn.timeLimitMs().get(), () -> {
-        if (task.isTaken() && !task.isOver()) {
-          task.worker().abandon(task.id());
-          task.fail(new Failed("holdfast.Timeout", turn.type() + "." + turn.method() + " took longer than "
-              + turn.timeLimitMs().get() + " ms at the worker " + task.worker().name() + ", the time limit of its "
-              + "class, and had no effect; make it faster, or raise the limit"));
-        }
-      }));
+  private void setTimers(PendingTask task, ActorTask method) {
+    ActorTurn turn = method.turn();
+    if (method.isSuspect()) {
+      method.own(after(ActorTask.TRIAL_MS, method::endTrial));
     }
+    turn.timeLimitMs().ifPresent(limitMs -> method.own(after(limitMs, () -> {
+      if (!task.isOver() && !methods.isAbandoned(task)) {
+        task.worker().abandon(task.id());
+        task.fail(new Failed("holdfast.Timeout", turn.type() + "." + turn.method() + " took longer than " + limitMs
+            + " ms at the worker " + task.worker().name() + ", the time limit of its class, and had no effect; make "
+            + "it faster, or raise the limit"));
+      }
+      methods.release(task); // without a caller, its actor still waits for it
+    })));
   }
 
   /** Whoever was to get them cannot receive them. */

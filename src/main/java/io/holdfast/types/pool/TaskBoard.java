@@ -54,7 +54,7 @@ final class TaskBoard {
     unanswered--;
     bytes -= task.weight();
     if (task.isTaken()) {
-      takeBack(task);
+      untake(task);
     } else if (!task.isOver()) {
       unqueue(task);
     }
@@ -147,11 +147,15 @@ final class TaskBoard {
 
   /** No worker runs it any more. */
   void takeBack(PendingTask task) {
-    taken.remove(task.id());
-    task.worker().running(-1);
+    untake(task);
     if (task.actor() != null) {
       task.actor().stops();
     }
+  }
+
+  private void untake(PendingTask task) {
+    taken.remove(task.id());
+    task.worker().running(-1);
   }
 
   /** Null when the worker runs no such call. */
