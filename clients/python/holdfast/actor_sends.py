@@ -1,5 +1,4 @@
 """The call that a proxy of a built-in type would make, for `send` and `ask`."""
-import datetime
 import functools
 import inspect
 from typing import Any, Dict, List, Optional, Tuple
@@ -8,12 +7,8 @@ from . import proxies
 from ._operations import NamespaceOperations
 from .calls import collecting
 from .proxy import classes
-from .times import Span, Time
 
 Call = Tuple[str, List[Any]]  # an operation, and its arguments by position
-_TIMES = (Time, Span, Optional[Time], Optional[Span])
-_RENAMED = ("block", "blocking", "from_", "n")  # parameters that operations have under other names
-_ALIASES = ("qsize", "isSet")
 
 
 class _Notes:
@@ -44,21 +39,17 @@ def call_of(kind: Any, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) ->
 
 def by_signature(name: str, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Optional[Call]:
     """For an object of which only the name is known. It may be of any class, and operations take milliseconds. So this
-    returns None for a call that an operation can take as it is."""
-    if not named and op not in _ALIASES and not any(isinstance(each, (datetime.timedelta, datetime.date))
-                                                    for each in args):
+    returns None for a call that an operation can take as it is: one with all arguments by position, or all by name."""
+    if not (args and named):
         return None
-    is_mixed = bool(args and named)
     calls: List[Call] = []
     for kind, signature in _methods(op):
         try:
-            given = signature.bind(None, *args, **named).arguments
+            signature.bind(None, *args, **named)
         except TypeError:
             continue
-        if is_mixed or op in _ALIASES or any(_is_of_proxy(kind, op, signature.parameters[each], value, each in named)
-                                             for each, value in given.items()):
-            calls.append(call_of(kind, op, args, named))
-    if not calls and is_mixed and _methods(op):
+        calls.append(call_of(kind, op, args, named))
+    if not calls and _methods(op):
         raise TypeError("the call of %s.%s fits no built-in type; use %s. For a class of your own, pass all arguments "
                         "by position or all by name" % (name, op, " or ".join(sorted(
                             {"%s(%s)" % (op, ", ".join(list(each.parameters)[1:])) for _, each in _methods(op)}))))
@@ -66,13 +57,6 @@ def by_signature(name: str, op: str, args: Tuple[Any, ...], named: Dict[str, Any
         raise TypeError("%s.%s means different calls for different types; name the type, as in "
                         "self.send(holdfast.proxies.Queue, %r)" % (name, op, name))
     return calls[0] if calls else None
-
-
-def _is_of_proxy(kind: Any, op: str, parameter: inspect.Parameter, value: Any, is_named: bool) -> bool:
-    if parameter.annotation in _TIMES:
-        return is_named or isinstance(value, (datetime.timedelta, datetime.date))
-    return is_named and (parameter.name in _RENAMED
-                         or (op, parameter.name) == ("put", "key") and issubclass(kind, proxies.Queue))
 
 
 def _same(one: Call, other: Call) -> bool:

@@ -132,12 +132,10 @@ class RoomTest(unittest.TestCase):
     def test_a_message_to_a_built_in_type_is_the_call_of_its_proxy(self) -> None:
         minute = timedelta(minutes=1)
         for send, op, args in ((lambda to: to("a").put(1, delay=60), "put", [1, None, 60_000]),
-                               (lambda to: to("a").put(item=1, delay=minute), "put", [1, None, 60_000]),
-                               (lambda to: to("a").put(item=1, key="k"), "put_unique", [1, "k", None, 0, 0]),
+                               (lambda to: to("a").put(1, delay=minute), "put", [1, None, 60_000]),
+                               (lambda to: to("a").put(1, key="k"), "put_unique", [1, "k", None, 0, 0]),
                                (lambda to: to("a").put("k", 1, ttl=2), "put", ["k", 1, 2_000]),
-                               (lambda to: to("a").expire("k", minute), "expire", ["k", 60_000]),
-                               (lambda to: to("a").release(n=2), "release", [2]),
-                               (lambda to: to("a").expire_after(ttl=1), "expire_after", [1_000, False]),
+                               (lambda to: to(proxies.Dict, "a").expire_after(ttl=1), "expire_after", [1_000, False]),
                                (lambda to: to(proxies.Dict, "a").expire("k", 60), "expire", ["k", 60_000]),
                                (lambda to: to("a").put(1, None, 60_000), "put", [1, None, 60_000]),
                                (lambda to: to("a").put(item=1, delay_ms=5), "put", {"item": 1, "delay_ms": 5}),
@@ -145,10 +143,16 @@ class RoomTest(unittest.TestCase):
             self.run_in_room(lambda room, _: send(room.send))
             self.assertEqual(("a", op, args), self.kit.sent[-1])
 
+    def test_a_message_that_a_class_of_the_user_could_take_stays_as_it_is(self) -> None:
+        for op, args, named in (("put", [], {"key": "k", "value": 1, "ttl": 60}), ("acquire", [], {"timeout": 1}),
+                                ("expire", ["k", timedelta(minutes=1)], {}), ("qsize", [], {})):
+            self.run_in_room(lambda room, _: getattr(room.send("a"), op)(*args, **named))
+            self.assertEqual(("a", op, named or args), self.kit.sent[-1])
+
     def test_a_wrong_message_fails_the_sending_call(self) -> None:
         for error, says, send in ((TypeError, r"put\(item, block", lambda to: to("a").put(1, dealy=60)),
                                   (TypeError, "a time is", lambda to: to("a").put(1, delay="soon")),
-                                  (TypeError, "name the type", lambda to: to("a").acquire(timeout=1)),
+                                  (TypeError, "name the type", lambda to: to("a").acquire(1, timeout=1)),
                                   (TypeError, "not one call", lambda to: to(proxies.Queue, "a").consume()),
                                   (AttributeError, "no method 'putt'", lambda to: to(proxies.Queue, "a").putt(1)),
                                   (holdfast.NoSuchOperation, "no such method", lambda to: to("room", 2).od()),
