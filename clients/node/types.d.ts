@@ -1746,8 +1746,9 @@ export interface Host {
 
   /**
    * Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have
-   * failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how many
-   * were removed.
+   * failed, and with 'waiting' also all that wait. A message that its target is running stays, unless that is an
+   * actor in a worker: its method then runs on, without effect. A reminder that repeats loses only this turn.
+   * Returns how many were removed.
    */
   discardMessages(actor: string, id?: string, waiting?: boolean): Promise<number>;
 

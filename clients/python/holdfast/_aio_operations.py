@@ -150,8 +150,9 @@ class HostOperations(Proxy):
 
     def discard_messages(self, actor: str, id: str = '', waiting: bool = False) -> Answer[int]:
         """Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have
-        failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how many were
-        removed."""
+        failed, and with 'waiting' also all that wait. A message that its target is running stays, unless that is an
+        actor in a worker: its method then runs on, without effect. A reminder that repeats loses only this turn.
+        Returns how many were removed."""
         return self._call("discard_messages", actor, id, waiting)
 
     def end_session(self, client: str) -> Answer[Dict[str, Any]]:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from time import monotonic
-from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Tuple, Type, TypeVar, cast
+from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Set, Tuple, Type, TypeVar, cast
 from urllib.parse import unquote
 from uuid import UUID
 
@@ -30,6 +30,7 @@ MOST_STEPS = 100_000
 # The limits of a host.
 MOST_BYTES = 1 << 20
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
+LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
 PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
 
 
@@ -43,6 +44,7 @@ class _Letter:
     reminder: Optional[str] = None
     repeats: bool = False
     waits: bool = True
+    since_ms: int = 0
     times: int = 0
     error: Optional[Exception] = None
     about: Optional["_Letter"] = None  # the one that has failed, if this calls refused()
@@ -72,6 +74,8 @@ class ActorKit(Generic[A]):
         self._stubs: Dict[str, Callable[[Message], Any]] = {}
         self._outbox: Deque[_Letter] = deque()
         self._unsent: "Counter[str]" = Counter()  # by sender
+        self._to_itself: "Counter[str]" = Counter()  # of those
+        self._full: Set[str] = set()  # actors whose outboxes have lacked room
         self._failed: Dict[str, List[_Letter]] = {}
         self._running: List[str] = []
         self.restart(kind, *others)
@@ -121,10 +125,10 @@ class ActorKit(Generic[A]):
         if not failed.waits:
             self._failed[failed.actor].remove(failed)
         elif failed.reminder is not None:
-            del self._reminders[failed.actor][failed.reminder]
+            self._end_turn(failed.actor, failed.reminder)
         else:
             self._outbox.remove(failed)
-            self._unsent[failed.actor] -= 1
+            self._count(failed, -1)
             self._deliver()
         return self
 
@@ -146,6 +150,8 @@ class ActorKit(Generic[A]):
                    if (at_ms := each.get("next_ms", each["at_ms"])) <= end_ms and (actor, name) not in waiting]
             if not due:
                 self._now_ms = end_ms
+                if any(isinstance(each.error, NoSuchObject) and not self._may_wait(each) for each in self._outbox):
+                    self._deliver()
                 return self
             at_ms, actor, name = min(due)
             self._now_ms = max(self._now_ms, at_ms)
@@ -153,14 +159,20 @@ class ActorKit(Generic[A]):
                 waiting.add((actor, name))
         raise RuntimeError("more than %d reminders have come; let less time pass" % MOST_STEPS)
 
+    def _end_turn(self, actor: str, name: str) -> Dict[str, Any]:
+        """A reminder that repeats goes on. @return the reminder as it was"""
+        own = self._reminders[actor]
+        due = own.pop(name)
+        if every_ms := due["every_ms"]:
+            at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
+            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args")}, at_ms=at_ms)
+        return due
+
     def _remind(self, actor: str, name: str) -> bool:
         """@return false if it cannot run now"""
         own = self._reminders[actor]
-        due = own.pop(name)
+        due = self._end_turn(actor, name)
         failures, every_ms = due.get("failures", 0), due["every_ms"]
-        if every_ms:
-            at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
-            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args")}, at_ms=at_ms)
         letter = _Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
         if self._try(letter):
             return True
@@ -180,25 +192,41 @@ class ActorKit(Generic[A]):
         return result if method is None else method.result_of(result)
 
     def _post(self, letter: _Letter) -> None:
+        letter.since_ms = self._now_ms
         self._outbox.append(letter)
-        self._unsent[letter.actor] += 1
+        self._count(letter, 1)
+
+    def _count(self, letter: _Letter, more: int) -> None:
+        self._unsent[letter.actor] += more
+        if letter.message.object == letter.actor:
+            self._to_itself[letter.actor] += more
+
+    def _may_wait(self, letter: _Letter) -> bool:
+        """For its target to be created."""
+        return not self._handles_refusals(letter.actor) and self._now_ms - letter.since_ms < LONGEST_WAIT_MS
 
     def _deliver(self) -> None:
         waiting: Dict[Tuple[str, str], List[_Letter]] = {}
+        has_made_room = False
         for _ in range(MOST_STEPS):
             if not self._outbox:
                 self._outbox.extend(each for lane in waiting.values() for each in lane)
-                return
+                if not has_made_room:
+                    return
+                waiting, has_made_room = {}, False
+                continue
             letter = self._outbox.popleft()
             lane = letter.actor, letter.message.object
             is_known = lane[1] in self._stubs or self._class_of(lane[1]) is not None
             is_taken = lane not in waiting and (not is_known or self._try(letter))
             is_missing = isinstance(letter.error, NoSuchObject) and lane[1] in self._stubs
             if not is_taken and (lane in waiting or isinstance(letter.error, Unavailable)
-                                 or is_missing and not self._handles_refusals(letter.actor)):
+                                 or is_missing and self._may_wait(letter)):
                 waiting.setdefault(lane, []).append(letter)
                 continue
-            self._unsent[letter.actor] -= 1
+            self._count(letter, -1)
+            has_made_room = has_made_room or letter.actor in self._full
+            self._full.discard(letter.actor)
             if not is_taken:
                 self._refuse(letter)
         raise RuntimeError("one call has led to more than %d messages; look for a cycle" % MOST_STEPS)
@@ -260,7 +288,8 @@ class ActorKit(Generic[A]):
         try:
             outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
         except Mismatch as mismatch:
-            raise (Unavailable if letter and letter.to_actor else TypeError)(str(mismatch)) from None
+            waits = letter and letter.to_actor and not self._handles_refusals(letter.actor)
+            raise (Unavailable if waits else TypeError)(str(mismatch)) from None
         except actor_turns.Unfit as unfit:
             raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit
         finally:
@@ -310,9 +339,11 @@ class ActorKit(Generic[A]):
                            % (name, MOST_MESSAGES))
         outboxes = 1 if letter is None or letter.reminder else 3 if letter.about else 2
         if outcome.messages and self._unsent[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
-            if outboxes > 1 and letter and letter.actor == name:
+            is_own = outboxes > 1 and letter and letter.actor == name
+            if is_own and self._to_itself[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
                 raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
                                "Keep the backlog in a queue, and send fewer messages at a time" % name)
+            self._full.add(name)
             raise Unavailable("the outbox of %s is full, at %d messages; try again later" % (name, MOST_MESSAGES))
 
     def _commit(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:

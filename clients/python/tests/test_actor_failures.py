@@ -56,6 +56,15 @@ class Clerk(Actor, type="clerk"):
         for _ in range(8):
             self.send(Clerk, self.key).crawl()
 
+    def post_many(self) -> None:
+        for job in range(18):
+            self.post(job)
+        self.done += 1
+
+    def post_thrice(self) -> None:
+        for _ in range(3):
+            self.send(Clerk, self.key).post_many()
+
     def hang(self) -> None:
         self.done += 100
         WORLD.begun.release()
@@ -75,6 +84,17 @@ def next_version() -> Any:
         def pack(self, size: str, colour: str) -> None:  # type: ignore[override]
             pass
     return Next
+
+
+def careful_version() -> Any:
+    class Careful(Clerk, type="clerk"):
+        def refused(self, message: Message, error: Exception) -> None:
+            self.done -= 1
+    return Careful
+
+
+def missing(message: Message) -> None:
+    raise holdfast.NoSuchObject("no object is called 'later'")
 
 
 class InAWorld(unittest.TestCase):
@@ -115,14 +135,32 @@ class KitTest(InAWorld):
         self.assertEqual(2, self.kit.restart(Clerk).advance(1).state.done)
 
     def test_a_message_waits_for_its_queue_and_can_be_discarded(self) -> None:
-        def missing(message: Message) -> None:
-            raise holdfast.NoSuchObject("no object is called 'later'")
         taken: list[Message] = []
         self.kit.stub("later", missing)
         self.kit.actor.post(1)
         self.kit.actor.post(2)
         self.kit.discard(self.kit.failed[0]).stub("later", taken.append)
         self.assertEqual(([], [Message("later", "put", [2])]), (self.kit.advance(1).failed, taken))
+
+    def test_a_message_waits_for_its_queue_for_an_hour(self) -> None:
+        self.kit.stub("later", missing)
+        self.kit.actor.post(1)
+        self.assertEqual([True, False], [self.kit.advance(seconds).failed[0].waits for seconds in (3599, 1)])
+
+    def test_a_reminder_that_repeats_loses_only_the_turn_that_is_discarded(self) -> None:
+        WORLD.failures = 1
+        self.kit.actor.plan(20, True)
+        self.kit.discard(self.kit.advance(20).failed[0]).advance(25)
+        self.assertEqual([20, 40], WORLD.times)
+
+    def test_wrong_arguments_reach_refused(self) -> None:
+        self.kit.restart(careful_version()).actor.tell("2", "work", 1, 2, 3)
+        self.assertEqual(([], -1), (self.kit.failed, self.kit.state.done))
+
+    def test_an_outbox_that_is_about_to_drain_is_waited_for(self) -> None:
+        with mock.patch.object(actor_kit, "MOST_MESSAGES", 20):
+            self.kit.actor.post_thrice()
+        self.assertEqual(([], 3), (self.kit.failed, self.kit.state.done))
 
     def test_a_crawler_fails_with_the_reason(self) -> None:
         with mock.patch.object(actor_kit, "MOST_MESSAGES", 20):
@@ -197,6 +235,18 @@ class HostTest(InAWorld):
             self.clerk("c").work(1)
         self.until(lambda: self.clerk("c").count() == 29)
 
+    def test_wrong_arguments_reach_refused_unless_a_worker_can_read_them(self) -> None:
+        self.work_with("old", careful_version())
+        self.clerk("i").tell("j", "work", 2)
+        self.until(lambda: self.clerk("i").count() == -1)
+
+        class Next(next_version(), careful_version(), type="clerk"):  # type: ignore[misc]
+            pass
+        self.work_with("new", Next)
+        for _ in range(9):
+            self.clerk("i").tell("j", "work", 2)
+        self.until(lambda: self.clerk("j").count() == 18)
+
     def test_a_message_waits_for_its_queue(self) -> None:
         self.work_with("w", Clerk)
         self.clerk("d").post(7)
@@ -236,4 +286,5 @@ class HostTest(InAWorld):
             pass
         self.work_with("w", Limited)
         self.assertRaisesRegex(holdfast.Timeout, "time limit", self.clerk("g").hang)
-        self.assertEqual(1, self.clerk("g").work())
+        self.assertRaises(holdfast.Timeout, holdfast.within(self.clerk("g"), 0.2).hang)
+        self.assertEqual(1, holdfast.within(self.clerk("g"), 20).work())

@@ -8,6 +8,7 @@ import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +28,14 @@ final class ActorData {
   private long reminderBytes;
   private long outboxBytes;
   private long failedBytes;
+  private Map<String, Load> byTarget; // null unless the outbox has been full since it was last empty
+
+  /** So many messages. */
+  record Load(long count, long bytes) {
+    Load plus(Load other) {
+      return new Load(count + other.count, bytes + other.bytes);
+    }
+  }
 
   /**
    * What the host needs to know of an actor that is not loaded.
@@ -58,8 +67,11 @@ final class ActorData {
     } else if (fact instanceof MessageSent sent) {
       outbox.put(sent.number(), sent);
       outboxBytes += weigh(sent);
+      countAtTarget(sent, 1);
     } else if (fact instanceof MessageDelivered delivered) {
-      outboxBytes -= weigh(outbox.remove(delivered.number()));
+      MessageSent gone = outbox.remove(delivered.number());
+      outboxBytes -= weigh(gone);
+      countAtTarget(gone, -1);
     } else if (fact instanceof ReminderSet set) {
       reminderBytes += weigh(set) - weigh(reminders.put(set.name(), set));
     } else if (fact instanceof ReminderEnded ended) {
@@ -73,6 +85,15 @@ final class ActorData {
       stateBytes = 0;
       reminders.clear();
       reminderBytes = 0;
+    }
+  }
+
+  private void countAtTarget(MessageSent message, int sign) {
+    if (outbox.isEmpty()) {
+      byTarget = null;
+    } else if (byTarget != null && message != null) {
+      byTarget.merge(message.call().object(), new Load(sign, sign * weigh(message)),
+          (before, more) -> before.count + more.count == 0 ? null : before.plus(more));
     }
   }
 
@@ -114,6 +135,15 @@ final class ActorData {
   /** The messages that are not delivered, the earliest first. Not to be changed. */
   Collection<MessageSent> outbox() {
     return outbox.values();
+  }
+
+  /** The outbox by target. Not to be changed. */
+  Map<String, Load> outboxByTarget() {
+    if (byTarget == null) {
+      byTarget = new HashMap<>();
+      outbox.values().forEach(message -> countAtTarget(message, 1));
+    }
+    return byTarget;
   }
 
   long outboxBytes() {

@@ -232,7 +232,7 @@ public final class ActorKit<T> {
   public List<FailedMessage> failed() {
     List<FailedMessage> all = new ArrayList<>();
     for (Optional<String> after = Optional.of(""); after.isPresent();) {
-      MessagePage page = new ActorRepair(table).list("", after.get(), Integer.MAX_VALUE).result();
+      MessagePage page = new ActorRepair(table).list("", after.get(), 1_000).result();
       all.addAll(page.messages());
       after = page.next();
     }

@@ -90,7 +90,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       attempt.foundOperation();
     }
     isTriedAgain = due != null || runsMessage();
-    boolean waitsForCode = due != null || runsMessage() && running().caller().holder().equals(MessageRelay.TO_ACTOR);
+    boolean waitsForCode = due != null ? !home.code().handlesRefusals()
+        : runsMessage() && running().caller().holder().equals(MessageRelay.TO_ACTOR);
     Actor<?> actor = begin();
     RunningOperation now = new RunningOperation(home, running());
     StallWatch stalls = home.cell.shard.stalls();
@@ -232,9 +233,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @param outboxes how many it may fill */
   private void requireRoom(Effects wanted, int outboxes) {
     wanted.requireRoomForFailures(home.name());
-    if (!wanted.hasRoomInOutbox(home.name(), outboxes)) {
-      throw FullOutbox.error(home.name(), data.outbox().iterator().next().call().object(),
-          home.cell.shard.table().relay(), runsMessage() ? running() : null);
+    if (!wanted.hasRoomInOutbox(home.name(), new ActorData.Load(data.outbox().size(), data.outboxBytes()), outboxes)) {
+      throw FullOutbox.error(home.name(), data, home.cell.shard.table().relay(), runsMessage() ? running() : null,
+          stuck -> wanted.hasRoomInOutbox(home.name(), stuck, outboxes));
     }
   }
 
@@ -319,13 +320,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     } catch (Throwable cannotRun) {
       return;
     }
-    ReminderSet next = Effects.next(due, wallMs());
-    commitAll(List.of(next == null ? new ReminderEnded(due.name()) : next));
+    commitAll(List.of(afterTurn(due)));
     Refusal unhandled = tell(actor, refusal, failure, List.of());
     if (unhandled != null && keepsFailures()) {
       keep(unhandled, newToken(), !call.hasFailedBefore());
     } else if (unhandled != null) {
-      if (next == null) {
+      if (due.everyMs() == 0) {
         long againMs = wallMs() + ActorShard.LONGEST_RETRY_MS;
         commitAll(List.of(new ReminderSet(due.name(), againMs, 0, due.op(), due.args())));
       }
@@ -333,6 +333,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       home.warn(due.op(), unhandled.sentence(home.name()) + ". The reminder comes again: it cannot be kept as failed "
           + "while a host has version 0.3", unhandled.stack());
     }
+  }
+
+  /** Ends this turn of a reminder. One that repeats goes on. */
+  private ActorFact afterTurn(ReminderSet due) {
+    ReminderSet next = Effects.next(due, wallMs());
+    return next == null ? new ReminderEnded(due.name()) : next;
   }
 
   /**
@@ -393,7 +399,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     List<ActorFact> facts = new ArrayList<>();
     failed.forEach(message -> facts.add(new FailureEnded(message.number())));
     waiting.forEach(message -> facts.add(new MessageDelivered(message.number(), DISCARDED)));
-    due.forEach(reminder -> facts.add(new ReminderEnded(reminder.name())));
+    due.forEach(reminder -> facts.add(afterTurn(reminder)));
     if (!facts.isEmpty()) {
       commitAll(facts);
     }

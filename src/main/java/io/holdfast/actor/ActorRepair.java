@@ -10,6 +10,7 @@ import io.holdfast.overview.MessagePage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,6 @@ public final class ActorRepair {
   private static final String REMINDER = "reminder:";
   /** Loaded for one page. */
   private static final int MOST_ACTORS = 100;
-  private static final MessagePage NOTHING = new MessagePage(List.of(), Optional.empty());
 
   private final ActorTable table;
 
@@ -47,7 +47,7 @@ public final class ActorRepair {
     static Chosen of(LoadedActor actor, String id, boolean waiting) {
       ActorData data = actor.object().data();
       Predicate<Object> hasId = own -> id.equals(own.toString());
-      Predicate<Object> waits = hasId.or(own -> id.isEmpty() && waiting);
+      Predicate<Object> waits = id.isEmpty() ? own -> waiting : hasId;
       return new Chosen(data.failed().stream().filter(one -> id.isEmpty() || hasId.test(one.number())).toList(),
           actor.cell.shard.table().relay().waiting(actor.cell, data.outbox()).stream()
               .filter(message -> waits.test(message.fact.number())).toList(),
@@ -84,27 +84,36 @@ public final class ActorRepair {
         .forEach(sorted -> sorted.tailSet(from).stream().limit(MOST_ACTORS + 1).forEach(note));
     table.relay().sendersThatWait(note);
     boolean hasMore = names.size() > MOST_ACTORS;
-    List<Future<MessagePage>> pages = names.stream().limit(MOST_ACTORS).map(name -> table.withActor(name, NOTHING,
-        loaded -> loaded.runtime.lastKept().map(page(loaded, after, limit)))).toList();
-    MessagePage end = new MessagePage(List.of(), hasMore ? Optional.of(names.last() + '\0') : Optional.empty());
-    return Future.all(pages).map(all -> MessagePage.merge(
-        Stream.concat(pages.stream().map(Future::result), Stream.of(end)).toList(), limit));
+    List<FailedMessage> shown = new ArrayList<>();
+    Future<Void> collected = Future.succeededFuture();
+    for (String name : names.stream().limit(MOST_ACTORS).toList()) { // one beyond the limit shows that more follow
+      collected = collected.compose(earlier -> shown.size() > limit ? Future.succeededFuture()
+          : table.withActor(name, null, loaded -> {
+            collect(loaded, after, limit + 1L - shown.size(), shown);
+            return loaded.runtime.lastKept().mapEmpty();
+          }));
+    }
+    Optional<String> end = hasMore ? Optional.of(names.last() + '\0') : Optional.empty();
+    return collected.map(all -> MessagePage.merge(List.of(new MessagePage(shown, end)), limit));
   }
 
-  private MessagePage page(LoadedActor actor, String after, int limit) {
+  /** Adds at least the first {@code most} behind that position. They are not sorted. */
+  private void collect(LoadedActor actor, String after, long most, List<FailedMessage> shown) {
     Chosen all = Chosen.of(actor, "", true);
     long wallMs = actor.clock().wallMs();
-    List<FailedMessage> shown = new ArrayList<>();
-    all.failed.forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false,
-        one.reminder(), one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
-    all.messages.forEach(message -> shown.add(table.relay().shown(message)));
-    for (Retry retry : all.reminders) {
-      Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
-      shown.add(new FailedMessage(actor.name(), REMINDER + retry.due().name(), true, why.reminder(), why.call(),
-          Math.max(0, wallMs - retry.due().atMs()), 0, why.error(), why.stack()));
-    }
-    shown.removeIf(message -> message.position().compareTo(after) <= 0);
-    return MessagePage.merge(List.of(new MessagePage(shown, Optional.empty())), limit);
+    Predicate<Object> isBehind = id -> FailedMessage.position(actor.name(), id.toString()).compareTo(after) > 0;
+    all.failed.stream().filter(one -> isBehind.test(one.number())).limit(most)
+        .forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false, one.reminder(),
+            one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
+    all.messages.stream().sorted(Comparator.comparingLong(message -> message.fact.number()))
+        .filter(message -> isBehind.test(message.fact.number())).limit(most)
+        .forEach(message -> shown.add(table.relay().shown(message)));
+    all.reminders.stream().sorted(Comparator.comparing(retry -> retry.due().name()))
+        .filter(retry -> isBehind.test(REMINDER + retry.due().name())).limit(most).forEach(retry -> {
+          Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
+          shown.add(new FailedMessage(actor.name(), REMINDER + retry.due().name(), true, why.reminder(), why.call(),
+              Math.max(0, wallMs - retry.due().atMs()), 0, why.error(), why.stack()));
+        });
   }
 
   // ---------------------------------------------------------------- mending

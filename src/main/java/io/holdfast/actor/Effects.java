@@ -213,10 +213,11 @@ final class Effects {
   }
 
   /**
+   * @param others the messages that they would join
    * @param times how many outboxes it may fill
    * @throws TooLarge if an empty outbox would have no room for the messages
    */
-  boolean hasRoomInOutbox(String actor, int times) {
+  boolean hasRoomInOutbox(String actor, ActorData.Load others, int times) {
     long bytes = 0;
     for (MessageSent message : messages) {
       bytes += ActorData.weigh(message);
@@ -225,8 +226,8 @@ final class Effects {
       throw new TooLarge("an operation of '" + actor + "' has sent " + messages.size() + " messages of " + bytes
           + " bytes, and its outbox takes " + OUTBOX_LIMIT + "; send the rest in a later operation");
     }
-    return messages.isEmpty() || data.outbox().size() + messages.size() <= times * MOST_MESSAGES
-        && data.outboxBytes() + bytes <= (long) times * MOST_OUTBOX_BYTES;
+    return messages.isEmpty() || others.count() + messages.size() <= times * MOST_MESSAGES
+        && others.bytes() + bytes <= (long) times * MOST_OUTBOX_BYTES;
   }
 
   /** What has failed is always kept, so the limit applies to what could fail next. */

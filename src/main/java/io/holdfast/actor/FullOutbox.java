@@ -1,11 +1,14 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorData.Load;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -22,10 +25,12 @@ final class FullOutbox {
   }
 
   /**
-   * @param target of the earliest message in the outbox
    * @param message the call of the operation, if it is a message; else null
+   * @param hasRoom whether the operation's messages would have room beside so many
    */
-  static HoldfastException error(String actor, String target, MessageRelay relay, Call message) {
+  static HoldfastException error(String actor, ActorData data, MessageRelay relay, Call message,
+      Predicate<Load> hasRoom) {
+    String target = data.outbox().iterator().next().call().object();
     List<String> chain = new ArrayList<>(List.of(target));
     String trouble = target.equals(actor) ? "" : relay.troubleAt(target);
     if (trouble.startsWith(BEGINNING)) {
@@ -35,9 +40,18 @@ final class FullOutbox {
     String what = "the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ": its earliest message waits "
         + "for '" + String.join("', which waits for '", back < 0 ? chain : chain.subList(0, back + 1)) + "'. ";
     boolean isOwn = message instanceof MessageRelay.Attempt attempt && attempt.sender().equals(actor);
-    return back == 0 && isOwn || back > 0 && message != null
+    boolean isInCycle = back == 0 && isOwn || back > 0 && message != null;
+    return isInCycle && !hasRoom.test(stuck(actor, target, data, relay))
         ? new TooLarge(what + "So it would never have room, and the call had no effect. Keep the backlog in a queue, "
             + "and send fewer messages at a time")
         : new Unavailable(what + "The call had no effect; try again later");
+  }
+
+  /** The messages whose targets wait for this actor. All others may yet leave, and make room. */
+  private static Load stuck(String actor, String inCycle, ActorData data, MessageRelay relay) {
+    String waitsForActor = "waits for '" + actor + "'";
+    return data.outboxByTarget().entrySet().stream()
+        .filter(each -> each.getKey().equals(inCycle) || relay.troubleAt(each.getKey()).contains(waitsForActor))
+        .map(Map.Entry::getValue).reduce(new Load(0, 0), Load::plus);
   }
 }

@@ -56,6 +56,8 @@ import java.util.stream.Collectors;
 final class MessageRelay {
   /** The holder in the call of a message that waits for a class that can run it. A message holds nothing else. */
   static final String TO_ACTOR = "to an actor";
+  /** For an object that nobody has created. Meanwhile the message is tried every second, and holds the floors down. */
+  private static final long LONGEST_WAIT_FOR_OBJECT_MS = 3_600_000;
   private static final int LONGEST_ROUND = 256;
   /** How long an operator waits for a target to give up a message. */
   private static final long LONGEST_WITHDRAWAL_MS = 2_000;
@@ -124,13 +126,16 @@ final class MessageRelay {
     private final ActorCell sender;
     private final Attempt before; // in its round; null for the first
     private final PartitionLayout layout; // when it was made
+    private final boolean mayWaitForObject;
     private volatile boolean hasFoundOperation;
     private volatile boolean isWithdrawn;
 
-    Attempt(MessageSent message, ActorCell sender, long floor, Attempt before, PartitionLayout layout) {
+    Attempt(MessageSent message, ActorCell sender, long ageMs, long floor, Attempt before, PartitionLayout layout) {
       super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
           new Caller(layout.partitionOf(message.call().object()) == host.partition() ? Caller.OF_MESSAGES
-              : Caller.ofMessagesFrom(host.partition()), message.toActor() ? TO_ACTOR : "", message.number(), floor));
+              : Caller.ofMessagesFrom(host.partition()),
+              message.toActor() && !handlesRefusals(sender) ? TO_ACTOR : "", message.number(), floor));
+      mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
       this.sender = sender;
       this.message = message;
       this.before = before;
@@ -179,13 +184,12 @@ final class MessageRelay {
 
     /** Somebody may yet create the target. A class that handles refusals is told instead. */
     private boolean waitsForObject() {
-      if (!(failure() instanceof NoSuchObject) || Names.isAnonymous(target().name())) {
+      if (!mayWaitForObject || !(failure() instanceof NoSuchObject) || Names.isAnonymous(target().name())) {
         return false;
       }
       boolean isOfTarget = !leavesPartition() ? !hasFoundOperation && !madeFacts() // and not of its code
           : failure().getMessage().contains("'" + HoldfastException.shortened(target().name()) + "'");
-      ActorClass code = sender.shard.table().classes().find(sender.counts.type);
-      return isOfTarget && (code == null || !code.handlesRefusals());
+      return isOfTarget && !handlesRefusals(sender);
     }
 
     MessageRelay relay() {
@@ -206,6 +210,11 @@ final class MessageRelay {
   MessageRelay(ActorHost host, Loop loop) {
     this.host = host;
     this.loop = loop;
+  }
+
+  private static boolean handlesRefusals(ActorCell sender) {
+    ActorClass code = sender.shard.table().classes().find(sender.counts.type);
+    return code != null && code.handlesRefusals();
   }
 
   // ---------------------------------------------------------------- messages come
@@ -333,7 +342,7 @@ final class MessageRelay {
           break;
         }
         latest = message.attempt != null && latest == null ? message.attempt
-            : new Attempt(message.fact, lane.sender, floor, latest, layout);
+            : new Attempt(message.fact, lane.sender, loop.nowMs() - message.sinceMs, floor, latest, layout);
         message.attempt = latest;
         attempts.add(latest);
       }

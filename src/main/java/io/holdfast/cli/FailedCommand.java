@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.Ages;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
     })
 final class FailedCommand implements CliCommand {
   private static final int PAGE = 1000;
+  private static final int MOST_NAMED = 10;
 
   @Mixin
   private ClientOptions client;
@@ -58,6 +60,7 @@ final class FailedCommand implements CliCommand {
 
   private final Set<List<String>> stacks = new HashSet<>(); // the frames of those that were printed: each comes once
   private long count; // listed, retried or discarded
+  private long leftOut; // actors that could not be mended now
   private String latestActor; // that was mended
 
   @Override
@@ -80,7 +83,8 @@ final class FailedCommand implements CliCommand {
     host.failedMessages(prefix, after, PAGE).onFailure(done::fail).onSuccess(page -> {
       List<FailedMessage> own = page.messages().stream().filter(one -> !isOne || one.actor().equals(prefix)).toList();
       List<FailedMessage> chosen = own.stream().filter(one -> id.isEmpty() || one.id().equals(id)).toList();
-      (retry || discard ? mend(host, chosen) : print(terminal, chosen)).onFailure(done::fail).onSuccess(over -> {
+      Future<?> handled = retry || discard ? mend(terminal, host, chosen) : print(terminal, chosen);
+      handled.onFailure(done::fail).onSuccess(over -> {
         if (page.next().isEmpty() || own.size() < page.messages().size()) {
           done.complete();
         } else {
@@ -91,15 +95,24 @@ final class FailedCommand implements CliCommand {
   }
 
   /** Each actor once: what fails again comes on a later page. */
-  private Future<?> mend(HostOperations host, List<FailedMessage> messages) {
+  private Future<?> mend(Terminal terminal, HostOperations host, List<FailedMessage> messages) {
     List<Future<Integer>> counts = new ArrayList<>();
     for (FailedMessage message : messages) {
       if (!message.actor().equals(latestActor)) {
-        latestActor = message.actor();
-        counts.add(retry ? host.retryMessages(latestActor, id) : host.discardMessages(latestActor, id, waiting));
+        String actor = message.actor();
+        latestActor = actor;
+        counts.add((retry ? host.retryMessages(actor, id) : host.discardMessages(actor, id, waiting))
+            .recover(why -> why instanceof Unavailable ? leaveOut(terminal, actor, why) : Future.failedFuture(why)));
       }
     }
     return Future.join(counts).map(all -> count += counts.stream().mapToLong(Future::result).sum());
+  }
+
+  private Future<Integer> leaveOut(Terminal terminal, String actor, Throwable why) {
+    if (++leftOut <= MOST_NAMED) {
+      terminal.say(TextTable.plain(actor + " was left out: " + why.getMessage()));
+    }
+    return Future.succeededFuture(0);
   }
 
   private Future<?> print(Terminal terminal, List<FailedMessage> messages) {
@@ -129,7 +142,7 @@ final class FailedCommand implements CliCommand {
   }
 
   private int end(Terminal terminal) {
-    if (count == 0 && !id.isEmpty()) {
+    if (count == 0 && leftOut == 0 && !id.isEmpty()) {
       terminal.say(TextTable.plain("no message with the id " + id + " has failed or waits, or its target is running "
           + "it; 'holdfast failed' lists the ids"));
       return ExitCode.FAILED;
@@ -139,6 +152,9 @@ final class FailedCommand implements CliCommand {
     } else if (count == 0 && !client.json()) {
       terminal.out().println("No message has failed or waits.");
     }
-    return ExitCode.OK;
+    if (leftOut > 0) {
+      terminal.say(leftOut + (leftOut == 1 ? " actor was" : " actors were") + " left out; run this again later");
+    }
+    return leftOut > 0 ? ExitCode.FAILED : ExitCode.OK;
   }
 }

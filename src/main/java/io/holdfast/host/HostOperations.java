@@ -257,8 +257,9 @@ public interface HostOperations {
   Future<Integer> retryMessages(String actor, @Default("\"\"") String id);
 
   @Operation("Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that "
-      + "have failed, and with 'waiting' also all that wait. A message that its target is running stays. Returns how "
-      + "many were removed.")
+      + "have failed, and with 'waiting' also all that wait. A message that its target is running stays, unless that "
+      + "is an actor in a worker: its method then runs on, without effect. A reminder that repeats loses only this "
+      + "turn. Returns how many were removed.")
   Future<Integer> discardMessages(String actor, @Default("\"\"") String id, @Default("false") boolean waiting);
 
   @Operation("Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. "

@@ -23,6 +23,13 @@ public record FailedMessage(String actor, String id, boolean waits, Optional<Str
   /** Where it stands in a listing: by actor, then by number. */
   @ApiStatus.Internal
   public String position() {
-    return actor + '\0' + "0".repeat(id.matches("\\d+") ? LONGEST_NUMBER - id.length() : 0) + id;
+    return position(actor, id);
+  }
+
+  /** The same without making the entry. An id that begins with a digit is a number. */
+  @ApiStatus.Internal
+  public static String position(String actor, String id) {
+    boolean isNumber = !id.isEmpty() && Character.isDigit(id.charAt(0));
+    return actor + '\0' + "0".repeat(isNumber ? LONGEST_NUMBER - id.length() : 0) + id;
   }
 }

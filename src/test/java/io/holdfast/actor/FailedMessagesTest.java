@@ -102,6 +102,14 @@ class FailedMessagesTest extends Steps {
   }
 
   @Test
+  void aMessageWaitsForAnObjectForAnHourAndIsThenKept() {
+    refuse("jobs", new NoSuchObject("no object is called 'jobs'"));
+    let(actor -> IntStream.range(0, 3).forEach(job -> actor.send(PUT)));
+    assertThat(kit.advance(Duration.ofMinutes(59)).failed()).hasSize(3).allMatch(FailedMessage::waits);
+    assertThat(kit.advance(Duration.ofSeconds(62)).failed()).hasSize(3).noneMatch(FailedMessage::waits);
+  }
+
+  @Test
   void aMessageThatWaitsAtAnActorThatHangsCanBeDiscarded() {
     Promise<Void> slow = Promise.promise();
     steps.put("hang", actor -> slow.future());
@@ -187,7 +195,10 @@ class FailedMessagesTest extends Steps {
       return Future.succeededFuture();
     });
     IntStream.range(0, 250).forEach(key -> kit.actor(Script.class, "" + key).run("send"));
-    assertThat(kit.failed()).extracting(FailedMessage::position).hasSize(500).isSorted().doesNotHaveDuplicates();
+    refuse("later", new NoSuchObject("no object is called 'later'"));
+    let(actor -> IntStream.range(0, 1_200).forEach(job -> actor.send(ObjectCall.of(job % 2 == 0 ? "jobs" : "later",
+        "put", job))));
+    assertThat(kit.failed()).extracting(FailedMessage::position).hasSize(1_700).isSorted().doesNotHaveDuplicates();
   }
 
   // ---------------------------------------------------------------- reminders
@@ -211,6 +222,16 @@ class FailedMessagesTest extends Steps {
     assertThat(failed.reminder()).contains("tick");
     steps.put("tick", actor -> actor.note("came"));
     assertThat(kit.retry(failed).failed()).isEmpty();
+    assertThat(notes()).containsExactly("came");
+  }
+
+  @Test
+  void aReminderThatRepeatsLosesOnlyTheTurnThatIsDiscarded() {
+    steps.put("tick", FailedMessagesTest::bug);
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(1), step("tick")));
+    assertThat(kit.discard(kit.advance(Duration.ofSeconds(62)).failed().get(0)).failed()).isEmpty();
+    steps.put("tick", actor -> actor.note("came"));
+    kit.advance(Duration.ofSeconds(60));
     assertThat(notes()).containsExactly("came");
   }
 
@@ -288,6 +309,37 @@ class FailedMessagesTest extends Steps {
     public Future<Void> pack(RenamedSize size) {
       return Future.succeededFuture();
     }
+  }
+
+  static final class PackerActor extends ActorTest.Undeclared<ActorTest.Count> implements Worried {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<Void> begin() {
+      send(Box.class, "1", box -> box.pack(Size.SMALL));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> fail() {
+      return Future.failedFuture("no");
+    }
+
+    @Override
+    protected void refused(ObjectCall call, HoldfastException error) {
+      setState(new ActorTest.Count(state().count() + 1));
+    }
+  }
+
+  @Test
+  void aClassThatHandlesRefusalsIsToldOfArgumentsThatCannotBeRead() {
+    ActorKit<Worried> packer = ActorKit.of(Actors.of(PackerActor.class, RenamedBoxActor.class), Worried.class, "1");
+    packer.actor().begin();
+    assertThat(packer.failed()).isEmpty();
+    assertThat(packer.state(ActorTest.Count.class)).contains(new ActorTest.Count(1));
   }
 
   @Test

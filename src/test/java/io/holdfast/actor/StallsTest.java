@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.ActorUse.Stall;
 import io.vertx.core.Future;
@@ -125,6 +126,22 @@ class StallsTest extends Steps {
   @Test
   void soDoTwoThatSendEachOtherTheirLinks() {
     crawl("x".repeat(1_000_000), 2, key -> key.equals("one") ? "two" : "one");
+  }
+
+  @Test
+  void anOutboxThatIsAboutToDrainIsWaitedFor() {
+    ObjectCall job = ObjectCall.of("jobs", "put", "x".repeat(1_000_000));
+    steps.put("batch", actor -> {
+      IntStream.range(0, 12).forEach(each -> actor.send(job));
+      return actor.note("sent");
+    });
+    kit.stub("jobs", call -> {
+      throw new HoldfastException.Unavailable("not yet");
+    });
+    let(actor -> IntStream.range(0, 3).forEach(batch -> actor.send(Script.class, "one", step("batch"))));
+    assertThat(notes()).hasSize(2);
+    assertThat(kit.stub("jobs", call -> null).advance(Duration.ofSeconds(2)).failed()).isEmpty();
+    assertThat(notes()).hasSize(3);
   }
 
   private void crawl(String page, int links, UnaryOperator<String> next) {

@@ -126,13 +126,21 @@ class ActorViewsTest {
     await(host.vertx().deployVerticle(Actors.of(Shop.HangingCartActor.class)));
     Cart cart = objects.actor(Cart.class, "42");
     await(cart.add("tea", 1));
+    for (String key : List.of("42", "43")) {
+      await(objects.actor(Cart.class, key).tell("stock/tea", "nothing", Value.of(1), 1));
+    }
+    topWith("2 messages or reminders");
     Future<Void> hung = cart.abandon();
     Future<Integer> next = cart.add("tea", 1);
-    assertThat(topWith("ACTOR HANGS").get(2))
+    assertThat(String.join("\n", topWith("ACTOR HANGS")))
         .contains("cart/42: Its operation abandon has not finished. Waiting: shop in abandon, shop in add.");
     assertThat(String.join("\n", host.run("who", "cart/42").out())).containsPattern("abandon +operation")
         .containsPattern("2 +shop +\\w+ +add");
     assertThat(await(objects.describe("cart/42")).get("running")).isEqualTo(Value.of("abandon"));
+    var discard = host.run("failed", "cart/", "--discard");
+    assertThat(discard.out()).containsExactly("Discarded 1 message.");
+    assertThat(discard.err()).anyMatch(line -> line.contains("cart/42 was left out"));
+    assertThat(discard.code()).isEqualTo(ExitCode.FAILED);
     assertThat(host.run("abort", "cart/42").out()).containsExactly("Aborted abandon of cart/42. It had no effect.");
     assertThatThrownBy(() -> await(hung)).hasCauseInstanceOf(Cancelled.class);
     assertThat(await(next)).isEqualTo(2);

@@ -34,20 +34,25 @@ async function page(actors, after, limit) {
 }
 
 /**
- * Calls the operation once for each actor that has such messages.
+ * Calls the operation once for each actor that has such messages. One that fails does not stop the others.
  *
  * @param {string} actors
  * @param {string} operation
  */
 async function forAll(actors, operation) {
   let latest = null;
+  const problems = [];
   for (let after = ''; after !== null;) {
     const { messages, next } = await page(actors, after, LONGEST_PAGE);
     const names = [...new Set(messages.map(({ actor }) => actor))].filter(actor => actor !== latest);
     for (const actor of names) {
-      await callHost(operation, { actor });
+      await callHost(operation, { actor }).catch(problem => problems.push(problem));
     }
     [latest, after] = [names.at(-1) ?? latest, next];
+  }
+  if (problems.length) {
+    const count = problems.length === 1 ? '1 actor' : `${number(problems.length)} actors`;
+    throw new Error(`It failed for ${count}, and is done for any others: ${problems[0].message}`);
   }
 }
 
