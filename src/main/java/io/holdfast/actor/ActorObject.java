@@ -178,10 +178,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       return null;
     }
     HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause()) : takeEffect(wanted, operation);
-    outcome = null;
-    if (wasAwaited) { // a callback that it has left behind may still change a list of that record
+    // A callback that it has left behind may still change a list of that record. A changed state is a copy already,
+    // and reading the state again after each plain read would cost too much.
+    if (wasAwaited || wanted != null && outcome.result() == null && !wanted.storesState()) {
       loaded = null;
     }
+    outcome = null;
     if (failure != null) {
       instances.forget();
     }

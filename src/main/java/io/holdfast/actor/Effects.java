@@ -207,6 +207,11 @@ final class Effects {
     return facts;
   }
 
+  /** After {@link #facts}. */
+  boolean storesState() {
+    return toStore != null;
+  }
+
   /** The state after {@link #facts}. */
   Loaded loaded() {
     return new Loaded(after == null ? null : after.state(), after);

@@ -38,6 +38,7 @@ final class Instances {
 
   private volatile Actor<?> made; // by the factory; what its constructor has set up may refer to it in any way
   private volatile Actor<?> latest; // null before the first operation, and after a failure
+  private volatile boolean hasHiddenReference; // to the one that the factory has made: a copy has called that
   private InstanceFields fields;
 
   private static Stream<Field> fieldsOf(Class<?> type) {
@@ -67,11 +68,11 @@ final class Instances {
   }
 
   private boolean canCopy(Actor<?> instance) {
-    Field[] all = REFERENCES.get(instance.getClass());
+    Field[] all = hasHiddenReference ? null : REFERENCES.get(instance.getClass());
     try {
       for (int i = 0; all != null && i < all.length; i++) {
         Object held = all[i].get(instance);
-        if (held == instance || refersToActor(held, null) || hasItemOfOneOperation(held)) {
+        if (held == instance || refersToActor(held) || hasItemThatRefersToActor(held)) {
           return false;
         }
       }
@@ -82,10 +83,10 @@ final class Instances {
   }
 
   /** A proxy in such a field is no actor. */
-  private static boolean refersToActor(Object held, Actor<?> except) throws IllegalAccessException {
+  private static boolean refersToActor(Object held) throws IllegalAccessException {
     if (held != null) {
       for (Field field : FOR_ACTORS.get(held.getClass())) {
-        if (field.get(held) instanceof Actor<?> actor && actor != except) {
+        if (field.get(held) instanceof Actor<?>) {
           return true;
         }
       }
@@ -93,8 +94,8 @@ final class Instances {
     return false;
   }
 
-  /** Such as a handler that an operation has put into a map. The next one could not use it. */
-  private boolean hasItemOfOneOperation(Object held) throws IllegalAccessException {
+  /** Such as a handler in a map. */
+  private static boolean hasItemThatRefersToActor(Object held) throws IllegalAccessException {
     if (held == null || held.getClass().getClassLoader() != null) { // a library's class may ask another machine
       return false;
     }
@@ -102,7 +103,7 @@ final class Instances {
       if ((held instanceof Map<?, ?> map ? map.values() : held) instanceof Collection<?> all) {
         Iterator<?> items = all.iterator();
         for (int i = 0; i < ITEMS && items.hasNext(); i++) {
-          if (refersToActor(items.next(), made)) {
+          if (refersToActor(items.next())) {
             return true;
           }
         }
@@ -115,7 +116,11 @@ final class Instances {
 
   /** Whether code of this instance belongs to the latest operation. Callable from any thread. */
   boolean isCurrent(Actor<?> instance) {
-    return instance == latest || instance == made;
+    if (instance == latest || instance != made) {
+      return instance == latest;
+    }
+    hasHiddenReference = true;
+    return true;
   }
 
   /** An operation has failed, and may have left the fields half changed. */

@@ -153,6 +153,50 @@ class ActorTest extends Steps {
     assertThat(notes()).containsExactly("next");
   }
 
+  @Test
+  void norIsOneThatAnOperationHasLeftToACallbackWithoutWaitingForIt() {
+    Promise<String> slow = Promise.promise();
+    let(actor -> slow.future().onSuccess(actor.state().notes()::add));
+    slow.complete("late");
+    run(actor -> actor.note("next"));
+    assertThat(notes()).containsExactly("next");
+  }
+
+  /** The first call leaves a callback behind, and the second waits for what that waits for. */
+  static final class HandlingActor extends CachingActor {
+    private final Map<String, Supplier<Future<Integer>>> handlers = Map.of("count", this::handle);
+    private final Future<Void> slow;
+    private final List<Future<Integer>> late;
+
+    HandlingActor(Future<Void> slow, List<Future<Integer>> late) {
+      this.slow = slow;
+      this.late = late;
+    }
+
+    private Future<Integer> handle() {
+      late.add(slow.map(answered -> add()));
+      return late.size() == 1 ? Future.succeededFuture(0) : late.get(1);
+    }
+
+    @Override
+    public Future<Integer> count() {
+      return handlers.get("count").get();
+    }
+  }
+
+  @Test
+  void aLateCallbackIsAlsoRefusedIfAHandlerOfTheConstructorHasMadeIt() {
+    Promise<Void> slow = Promise.promise();
+    List<Future<Integer>> late = new ArrayList<>();
+    Tally tally = ActorKit.of(Actors.of(HandlingActor.class, () -> new HandlingActor(slow.future(), late)), Tally.class,
+        "1").actor();
+    tally.count();
+    Future<Integer> second = tally.count();
+    slow.complete();
+    assertThat(late.get(0).cause()).hasMessageContaining("no operation of");
+    assertThat(second.result()).isOne();
+  }
+
   @SharedType("tally")
   interface Tally {
     Future<Integer> count();
