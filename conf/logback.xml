@@ -23,6 +23,8 @@
   <logger name="io.vertx.spi.cluster" additivity="false">
     <appender-ref ref="one-line"/>
   </logger>
+  <!-- Hazelcast tries joins and merges again, and Holdfast says once if they do not succeed. -->
+  <logger name="com.hazelcast.internal.cluster" level="OFF"/>
   <!-- The command itself reports a wrong configuration. -->
   <logger name="com.hazelcast.config" level="OFF"/>
   <logger name="com.hazelcast.internal.config" level="OFF"/>

@@ -20,6 +20,8 @@
   <logger name="io.vertx.spi.cluster" additivity="false">
     <appender-ref ref="one-line"/>
   </logger>
+  <!-- Hazelcast tries joins and merges again, and Holdfast says once if they do not succeed. -->
+  <logger name="com.hazelcast.internal.cluster" level="OFF"/>
   <!-- What is wrong with a configuration, the command says itself. -->
   <logger name="com.hazelcast.config" level="OFF"/>
   <logger name="com.hazelcast.internal.config" level="OFF"/>

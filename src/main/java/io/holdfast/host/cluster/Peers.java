@@ -247,13 +247,9 @@ final class Peers {
    * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
    */
   boolean haveMet() {
-    return (members.hasSearched() || hasWaitedLongEnough())
-        && hasMetOrWaited(nodes.keySet().containsAll(asked) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS);
-  }
-
-  private boolean hasMetOrWaited(int mostLooks) {
-    return members.nodes().stream().allMatch(node -> node.equals(nodeId) || nodes.containsKey(node)
-        || looks - foundAt.getOrDefault(node, looks) > mostLooks);
+    int mostLooks = nodes.keySet().containsAll(asked) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS;
+    return (members.hasSearched() || hasWaitedLongEnough()) && members.nodes().stream().allMatch(node ->
+        node.equals(nodeId) || nodes.containsKey(node) || looks - foundAt.getOrDefault(node, looks) > mostLooks);
   }
 
   boolean hasWaitedLongEnough() {

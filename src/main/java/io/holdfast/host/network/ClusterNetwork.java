@@ -60,7 +60,7 @@ public final class ClusterNetwork implements Transport {
   private final BusTransport bus;
   private final BusWatch watch;
   private final Set<String> onBus = new HashSet<>(); // nodes whose latest message from here has taken that way
-  /** Nodes whose process has ended. Hazelcast notices that later. */
+  /** Nodes whose link has ended. Hazelcast notices that later, and a hello on the bus would hold up the next. */
   private final Map<String, Throwable> gone = Collections.synchronizedMap(new LruMap<>(MOST_GONE));
   private volatile Links links; // null until it listens
   private volatile ClusterMembers members; // null until Hazelcast has joined
@@ -220,9 +220,7 @@ public final class ClusterNetwork implements Transport {
 
     @Override
     public void ended(String node, Throwable why) {
-      if (why instanceof Refused) {
-        gone.put(node, why);
-      }
+      gone.put(node, why);
       changed.run();
     }
 
