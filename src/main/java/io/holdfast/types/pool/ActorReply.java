@@ -34,6 +34,11 @@ public record ActorReply(Value result, String code, String type, String message,
   private static final int DEEPEST_ATTRIBUTE = 8;
   private static final int LONGEST_MESSAGE = 4_096;
 
+  /** Without attributes. */
+  public ActorReply(Value result, String code, String type, String message) {
+    this(result, code, type, message, Optional.empty());
+  }
+
   /** The reply for an error. */
   public static ActorReply of(HoldfastException error) {
     String message = error.getMessage();
