@@ -66,7 +66,7 @@ public final class ThreeHosts {
           .toCompletionStage().toCompletableFuture().get().counter(COUNTER);
       rate(other::add, 1, 6 * millis * rounds); // four compilers share the processors
       compare("add, 1 in flight: another host / the owner", other::add, owner::add, 1, rounds, millis);
-      compare("get, 1 in flight: another host / the owner", other::get, owner::get, 1, rounds, millis);
+      reads("", other, owner, rounds, millis);
       compare("add, 1 in flight: the owner / a host alone", owner::add, single::add, 1, rounds, millis);
       compare("add, 256 in flight: the owner / a host alone", owner::add, single::add, 256, rounds, millis);
       compare("get, 256 in flight: the owner / a host alone", owner::get, single::get, 256, rounds, millis);
@@ -96,6 +96,11 @@ public final class ThreeHosts {
 
   private static void against(ClusterOfHosts own, ClusterOfHosts others, Vertx vertx, int rounds, long millis)
       throws Exception {
+    for (ClusterOfHosts each : List.of(own, others)) {
+      reads((each == own ? "this build" : Build.other().orElseThrow().name()) + ", ",
+          each.connect(vertx, each.others().get(0)).counter(COUNTER),
+          each.connect(vertx, each.owner()).counter(COUNTER), rounds, millis);
+    }
     for (boolean atLeader : List.of(true, false)) {
       SharedCounter ours = own.connect(vertx, atLeader ? own.owner() : own.others().get(0)).counter(COUNTER);
       SharedCounter theirs = others.connect(vertx, atLeader ? others.owner() : others.others().get(0)).counter(COUNTER);
@@ -108,6 +113,13 @@ public final class ThreeHosts {
             + Build.other().orElseThrow().name(), ours::add, theirs::add, inFlight, rounds, millis);
       }
     }
+  }
+
+  /** With one call in flight, the compilers would need minutes to see enough of them. */
+  private static void reads(String whose, SharedCounter other, SharedCounter owner, int rounds, long millis)
+      throws InterruptedException {
+    rate(other::get, 4, 4 * millis * rounds);
+    compare(whose + "get, 1 in flight: another host / the owner", other::get, owner::get, 1, rounds, millis);
   }
 
   private static void idle(List<HostProcess> hosts, long millis) {

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterNetwork implements Transport {
   private static final Logger log = LoggerFactory.getLogger(ClusterNetwork.class);
   /** Hazelcast takes seconds of processor time, so it waits until the host is ready, or seems to need it. */
-  private static final int TICKS_ALONE = 8;
+  private static final int TICKS_ALONE = 12;
   private static final int TICKS_TO_HAZELCAST = 40;
   private static final long LONGEST_SWITCH_MS = 2_000;
   /** So many may wait for one node. */
@@ -144,7 +144,7 @@ public final class ClusterNetwork implements Transport {
 
   private void tick() {
     links.tick(members != null && members.hasFormer());
-    if (++ticks >= (links.nodes().isEmpty() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null
+    if (++ticks >= (links.isAlone() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null
         || links.hasHeardOfFormer()) {
       hazelcast.begin();
     }

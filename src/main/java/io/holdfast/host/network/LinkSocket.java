@@ -161,6 +161,10 @@ final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
+  boolean hasTls() {
+    return hasTls;
+  }
+
   /** Whether one side has refused the certificate of the other. */
   boolean hasOtherSecret() {
     return hasOtherSecret;

@@ -169,6 +169,11 @@ final class Links implements LinkSocket.SocketEvents {
     return listed.among(Stream.concat(Stream.of(own), links.values().stream().map(link -> link.other)).toList());
   }
 
+  /** Whether no host has answered, not even with the beginning of a handshake. */
+  boolean isAlone() {
+    return links.isEmpty() && sockets.stream().noneMatch(LinkSocket::hasTls);
+  }
+
   boolean hasTriedAll() {
     return places.all().stream().allMatch(place -> place.wasTried || !isWanted(place));
   }
