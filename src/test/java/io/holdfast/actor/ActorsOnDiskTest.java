@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each idle actor goes to a disk that works only when the test says so. */
+@LongTest
 class ActorsOnDiskTest {
   private static final int ACTORS = 300;
 
@@ -208,7 +209,6 @@ class ActorsOnDiskTest {
     assertThat(use()).extracting(ActorUse::actors, ActorUse::kept).containsExactly(0L, 0L);
   }
 
-  @LongTest
   @Test
   void slowRemindersOfOneTypeStayOnDiskAndHoldUpNoOther() {
     int slow = 3_000;

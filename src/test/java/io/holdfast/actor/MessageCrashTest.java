@@ -12,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Arguments;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Actors send numbered messages to each other while the journal lags, targets are unavailable, refuse and delete
  * themselves, and the host crashes. A seed replays exactly.
  */
+@LongTest
 class MessageCrashTest {
   private static final int SENDERS = 4;
   private static final int TARGETS = 3;

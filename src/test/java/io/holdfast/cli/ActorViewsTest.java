@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What commands say about actors, and do with them. */
 @Timeout(60)
+@LongTest
 class ActorViewsTest {
   @TempDir
   private Path directory;
@@ -120,7 +121,6 @@ class ActorViewsTest {
     assertThat(await(objects.actor(Stock.class, "tea").reserved())).isEqualTo(StockActor.ALL);
   }
 
-  @LongTest
   @Test
   void anActorThatHangsIsNamedAnswersWhoAndDescribeAndGoesOnAfterAnAbort() throws Exception {
     await(host.vertx().deployVerticle(Actors.of(Shop.HangingCartActor.class)));

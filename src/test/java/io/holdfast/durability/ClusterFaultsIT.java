@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.ThreeHosts.Fault;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestExtent;
@@ -52,8 +53,18 @@ class ClusterFaultsIT {
 
   @Test
   void clientsOfThreeHostsSeeOneThatNeverForgets() throws Exception {
+    runEverySecond(0);
+  }
+
+  @ReleaseTest
+  @Test
+  void soTheyDoWhenFaultsOutlastTheirSessions() throws Exception {
+    runEverySecond(1);
+  }
+
+  private void runEverySecond(int first) throws Exception {
     long runs = Math.max(2, (SECONDS + SECONDS_OF_A_RUN - 1) / SECONDS_OF_A_RUN);
-    for (int i = 0; i < runs; i++) {
+    for (int i = first; i < runs; i += 2) {
       run(i, SECONDS * 1_000 / runs);
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.TestExtent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @LongTest
 class SimulationTest {
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
-  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", 500);
+  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(300, 500));
 
   @Test
   void noSeedBreaksAPromise() {

@@ -9,6 +9,7 @@ import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.cluster.NodeTraits;
 import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.journal.Events;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Real sockets with TLS. The tests give the ticks and the time. */
+@LongTest
 class LinksTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int MOST_BYTES = 4 << 20;
