@@ -179,7 +179,7 @@ class ActorWorker:
             done = [dict(self._answer(stay, link, task), id=task["id"]) for task in tasks if "turn" in task]
 
     def _answer(self, stay: _Stay, link: Link, task: Dict[str, Any]) -> Dict[str, Any]:
-        turn = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
+        turn: Dict[str, Any] = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
         troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
         in_use = threading.Lock()  # the link takes one call at a time, and the method may have threads
         is_over = False

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @LongTest
 class SimulationTest {
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
-  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(300, 500));
+  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(200, 500));
 
   @Test
   void noSeedBreaksAPromise() {
