@@ -213,7 +213,10 @@ final class Links implements LinkSocket.SocketEvents {
     if (place.isGuess) { // once its host is found, that says where it listens
       return seedsOf(place.listed).stream().anyMatch(seed -> seed.node().isEmpty());
     }
-    return !place.address().equals(own.listens()) && linksAt(place).allMatch(Link::needsConnection);
+    // A voter may have another address by now, or another name for this one.
+    return !place.address().equals(own.listens()) && !place.voter.equals(own.voter())
+        && Stream.concat(linksAt(place), links.values().stream().filter(link -> link.other.voter().equals(place.voter)))
+            .allMatch(Link::needsConnection);
   }
 
   private Stream<Link> linksAt(Place place) {

@@ -215,7 +215,7 @@ class LinksTest {
   @Test
   void messagesArriveOnceAndInOrderWhenANewConnectionReplacesASilentOne() throws IOException {
     LinkedNode sender = voter("sender");
-    LinkedNode receiver = voter("receiver");
+    LinkedNode receiver = new LinkedNode("receiver", OURS, false); // so the relay is the only way there
     Relay relay = new Relay(receiver);
     sender.dial(relay.place);
     untilLinked(sender, receiver);
@@ -235,6 +235,7 @@ class LinksTest {
     assertThat(receiver.received).isEqualTo(IntStream.rangeClosed(0, 50).mapToObj(String::valueOf).toList());
     receiver.tick(1);
     Events.until(() -> ask(sender.links.to("receiver")::bytes) == 0, "the confirmation");
+    assertThat(relay.sockets).as("both ends of two connections").hasSize(4);
   }
 
   @Test
