@@ -89,6 +89,7 @@ public final class LocalCalls {
     private final Promise<Void> done;
     private int toSend;
     private int toAnswer;
+    private int due;
 
     Driver(int calls, Supplier<Future<?>> call, Promise<Void> done) {
       this.call = call;
@@ -97,7 +98,16 @@ public final class LocalCalls {
       toAnswer = calls;
     }
 
+    /** An answer may be there at once, many times in a row. So this loops, and does not call itself. */
     void next() {
+      if (due++ == 0) {
+        do {
+          send();
+        } while (--due > 0);
+      }
+    }
+
+    private void send() {
       if (toSend-- > 0) {
         call.get().onComplete(answer -> {
           if (answer.failed()) {
