@@ -178,7 +178,8 @@ final class Founding {
       List<Consent> all = asked.stream().map(answer -> Consent.of(Fields.of(answer.result()).texts())).toList();
       all.forEach(each -> round = Math.max(round, each.round()));
       return all.stream().allMatch(each -> each.promised.equals(ballot)) ? Future.succeededFuture(all)
-          : Future.failedFuture(new Unavailable("another host begins the log at the same time"));
+          : Future.failedFuture(new Unavailable("another host begins the log at the same time; they go on by "
+              + "themselves, and if this lasts, check the network between them"));
     }));
   }
 
@@ -206,7 +207,7 @@ final class Founding {
 
   /** @param list the proposer's {@code --join} */
   private Future<Value> prepare(String ballot, List<String> quorum, List<String> list) {
-    Optional<String> refusal = hasBegun() ? Optional.of("it knows of a log that has begun already; start a host that "
+    Optional<String> refusal = hasBegun() ? Optional.of("It knows of a log that has begun already; start a host that "
         + "has it, or restart this one if there is none any more")
         : new Founders(leadership.nodeId(), hosts(), members.seeds(), quorum.size()).objection(quorum, list);
     if (refusal.isPresent()) {
