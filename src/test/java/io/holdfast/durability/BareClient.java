@@ -53,7 +53,9 @@ final class BareClient implements CrashClient {
    */
   static BareClient connected(Victim host, long leaseMs, AtomicInteger lostSessions) throws Exception {
     BareClient client = new BareClient(host, leaseMs, lostSessions);
-    client.thread.submit(client::connect).get(ANSWER_MS, TimeUnit.MILLISECONDS);
+    // The first JSON of a JVM takes seconds on a busy machine, and 3 s of silence make the bridge send a hint.
+    new JsonObject().put("op", new JsonObject()).encode();
+    client.thread.submit(() -> client.connect(ANSWER_MS)).get(ANSWER_MS, TimeUnit.MILLISECONDS);
     return client;
   }
 
@@ -93,7 +95,7 @@ final class BareClient implements CrashClient {
       try {
         if (connection == null) {
           String before = session;
-          connect();
+          connect(silenceMs());
           if (sent && !session.equals(before)) {
             return new Unknown("its session was lost");
           }
@@ -137,13 +139,22 @@ final class BareClient implements CrashClient {
     }
   }
 
-  private void connect() {
-    connection = new RawClient(host.awaitUp(), CONNECT_MS);
+  private int silenceMs() {
+    return host.fallsSilent() ? SILENCE_MS : ANSWER_MS;
+  }
+
+  private void await(int mostMs) {
     try {
-      connection.socket().setSoTimeout(host.fallsSilent() ? SILENCE_MS : ANSWER_MS);
+      connection.socket().setSoTimeout(mostMs);
     } catch (SocketException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** @param handshakeMs the first connection comes before any fault, and is not tried again */
+  private void connect(int handshakeMs) {
+    connection = new RawClient(host.awaitUp(), CONNECT_MS);
+    await(handshakeMs);
     byte[] challenge = connection.challenge();
     byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
     RANDOM.nextBytes(nonce);
@@ -160,6 +171,7 @@ final class BareClient implements CrashClient {
     if (session != null && !body.getBoolean("resumed")) {
       lostSessions.incrementAndGet();
     }
+    await(silenceMs());
     session = body.getString("session");
     secret = Base64.getDecoder().decode(body.getString("secret"));
   }
