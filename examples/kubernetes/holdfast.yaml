@@ -100,13 +100,13 @@ spec:
       labels:
         app: holdfast
     spec:
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: DoNotSchedule # ScheduleAnyway, to try this on a single machine
-          labelSelector:
-            matchLabels:
-              app: holdfast
+      affinity: # needs three machines. To try this on fewer, remove it: then one machine may take the quorum with it
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: holdfast
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000

@@ -70,6 +70,15 @@ class KubernetesManifestTest {
         .mapToObj(i -> "holdfast-" + i + "." + service + ":" + port("--cluster")).toList());
   }
 
+  /** A topology spread would put two on one machine if there are only two. */
+  @Test
+  void noTwoHostsShareAMachine() {
+    Object pod = at(resource("StatefulSet", "holdfast"), "spec", "template");
+    Object rule = at(pod, "spec", "affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution", 0);
+    assertThat(at(rule, "topologyKey")).isEqualTo("kubernetes.io/hostname");
+    assertThat(at(rule, "labelSelector", "matchLabels")).isEqualTo(at(pod, "metadata", "labels"));
+  }
+
   /** A host is ready when the others are there. They must be started, and found, before that. */
   @Test
   void hostsFindEachOtherBeforeTheyAreReady() {
