@@ -137,6 +137,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     return JournalThreads.<Void>call(worker, () -> {
       replica = restored;
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
+      disk.files().tidyArrived();
       disk.scratch().empty();
       prepareFiles(disk.files());
       for (Note note : Note.values()) {
@@ -144,12 +145,14 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
             : List.of());
       }
       partitions.lookAtDisk();
+      measure();
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
           this::noteVote));
       setAddress(VoterIds.hostOf(id()), host, port);
       disk.watchRoom(() -> {
         Optional.ofNullable(server.owner()).ifPresent(owner -> owner.snapshots().makeRoom());
         repair.tryAgain();
+        server.arriving().look();
       });
       disk.patient().scheduleWithFixedDelay(this::measure, 0, MEASURE_EVERY_MS, TimeUnit.MILLISECONDS);
       return null;
@@ -397,6 +400,15 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     }
     long goal = replayGoal.accumulateAndGet(owner, Math::min);
     return server.info().filter(info -> info.getLastAppliedIndex() >= goal).isPresent();
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public int percentRead() {
+    long committed = voters().stream().mapToLong(Voter::index).max().orElse(-1);
+    boolean reads = port == 0 || server.info().filter(info -> info.getLastAppliedIndex() < committed).isPresent();
+    return server.arriving().percent()
+        .orElse(!reads || problem().isPresent() ? 100 : (int) Math.min(99, 100 * server.bytesReplayed() / (bytes + 1)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -16,12 +17,15 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.raft.HandOver;
 import io.holdfast.journal.raft.RatisHeap;
+import io.holdfast.journal.raft.SlowLink;
+import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -44,9 +48,12 @@ import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.slf4j.LoggerFactory;
 
 /** Several voters in one JVM, without hosts around them. */
@@ -57,6 +64,7 @@ class ClusterJournalTest {
   private static final long LOOK_EVERY_MS = 10;
   private static final int DISK_BYTES = 8 << 20;
   private static final int MANY = 400; // texts of 1,000 bytes: more than Ratis has room for in advance
+  private static final String LARGE = "w".repeat(600_000); // several parts of a snapshot
 
   private final ClusterIdentity identity = new ClusterIdentity("a secret of some length".getBytes(
       StandardCharsets.UTF_8));
@@ -306,6 +314,18 @@ class ClusterJournalTest {
   }
 
   @Test
+  void aLogThatRatisHasClosedByItselfIsOpenedAgain() throws Exception {
+    start(3);
+    Voter closed = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    VoterServer server = (VoterServer) ReflectionSupport.tryToReadFieldValue(
+        ClusterJournal.class.getDeclaredField("server"), closed.journal).get();
+    ((RaftServer.Division) ((Optional<?>) ReflectionSupport.invokeMethod(server.transport().getClass()
+        .getDeclaredMethod("division"), server.transport())).orElseThrow()).close();
+    say(1);
+    awaitCopy(closed);
+  }
+
+  @Test
   void aVoterThatCannotReadAnEntrySaysSoAndCanBeStopped() throws Exception {
     start(3);
     say(1);
@@ -514,6 +534,79 @@ class ClusterJournalTest {
       giveVotes();
     }
     assertThat(owner().journal.voters()).hasSize(2);
+  }
+
+  /** Three voters, and a fourth that waits for its vote and needs a snapshot. */
+  private Voter fourth() throws Exception {
+    snapshotBytes = 100_000;
+    start(3);
+    Diary large = new Diary(Records.made("ann", 1)); // an owner replays nothing, so it is given its state
+    large.said.add(LARGE);
+    owner().replica.diaries.put(1L, large);
+    sayUntilShortened();
+    Voter fourth = new Voter(Files.createDirectory(directory.resolve("new")));
+    await(fourth.journal.begin("the cluster", List.of()), "an empty log");
+    return fourth;
+  }
+
+  private void sayUntilShortened() throws IOException {
+    LogFiles files = new LogFiles(owner().disk.resolve("journal"));
+    long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();
+    while (files.segments().get(0).first() <= last + 1) {
+      append(Records.said("nobody", 2, 1, "w".repeat(3_000_000)));
+    }
+  }
+
+  private static List<Path> transfers(Voter voter) {
+    File[] all = new LogFiles(voter.disk.resolve("journal")).directory().resolve("tmp").toFile().listFiles();
+    return all == null ? List.of() : Stream.of(all).map(File::toPath).toList();
+  }
+
+  @Test
+  void aSnapshotWithoutRoomIsNotTakenAndTheVoterSaysSo() throws Exception {
+    Voter small = fourth();
+    Files.createDirectories(new LogFiles(small.disk.resolve("journal")).directory().resolve("tmp/snapshot-broken-off"));
+    small.believedRoom = 50_000;
+    owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList());
+    await("the problem", () -> small.journal.problem().orElse("").contains("no room for a snapshot"));
+    assertThat(transfers(small)).isEmpty();
+    small.believedRoom = -1;
+    await("its copy", () -> small.diary().equals(List.of(LARGE)) && small.journal.problem().isEmpty());
+  }
+
+  @Test
+  void aSnapshotIsNotTakenWhileTheOneBeforeIsReplayed() throws Exception {
+    Voter slow = fourth();
+    ClusterJournal journal = slow.journal;
+    CompletableFuture<String> failure = new CompletableFuture<>();
+    AppenderBase<ILoggingEvent> ofLeader = new AppenderBase<>() {
+      @Override
+      protected void append(ILoggingEvent line) {
+        if (line.getMessage().contains("installSnapshot") && line.getThrowableProxy() != null
+            && !line.getThrowableProxy().getMessage().contains("does not answer")) {
+          failure.complete(line.getThrowableProxy().getMessage());
+        }
+      }
+    };
+    ofLeader.start();
+    Logger ratis = (Logger) LoggerFactory.getLogger(LogAppender.class);
+    ratis.addAppender(ofLeader);
+    synchronized (slow.replica) { // it stores the first snapshot, and does not replay it
+      try (SlowLink link = new SlowLink(new InetSocketAddress(journal.host(), journal.port()), Long.MAX_VALUE)) {
+        ClusterJournal.setAddress(journal.id(), journal.host(), link.address().getPort());
+        giveVotes();
+        await("its vote", () -> journal.voters().size() == 4);
+      }
+      sayUntilShortened();
+      ClusterJournal.setAddress(journal.id(), journal.host(), journal.port());
+      await("the answer to the next", failure::isDone);
+      ratis.detachAppender(ofLeader);
+      assertThat(failure.get()).contains("still replays the one before");
+      assertThat(transfers(slow)).isEmpty();
+      assertThat(journal.percentRead()).isLessThan(100);
+    }
+    await("its copy", () -> journal.isCurrent() && journal.percentRead() == 100);
+    assertThat(slow.diary()).containsExactly(LARGE);
   }
 
   @Test

@@ -283,6 +283,12 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   @Override
+  public int percentRead() {
+    return consensus.follows(this) && applied < consensus.entries.size()
+        ? 100 * Math.max(0, applied) / Math.max(1, consensus.entries.size()) : 100;
+  }
+
+  @Override
   public long endLease() {
     if (journal == null) {
       throw new Unavailable(FOLLOWS);

@@ -133,6 +133,28 @@ public final class LogFiles {
     }
   }
 
+  /** Deletes the parts of such a snapshot. */
+  public void deleteArrived() throws IOException {
+    for (Path transfer : list(directory.resolve("tmp"))) {
+      deleteAll(transfer);
+    }
+  }
+
+  /**
+   * At a start: deletes what a transfer has left. Ratis renames the directory of the snapshots before it puts the new
+   * one in its place, so after a crash between the two, the former one must go back.
+   */
+  public void tidyArrived() throws IOException {
+    for (Path former : list(directory).stream().filter(file -> name(file).startsWith("sm.tmp")).toList()) {
+      if (Files.exists(directory.resolve("sm"))) {
+        deleteAll(former);
+      } else {
+        Files.move(former, directory.resolve("sm"), StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+    deleteArrived();
+  }
+
   /** Forces the new place of that snapshot to the disk, after Ratis has renamed its directory. */
   public void syncInstalled() throws IOException {
     sync(directory.resolve("sm"));
@@ -275,6 +297,9 @@ public final class LogFiles {
   /** Removes the entries after that one, which is in the last segment. The others would be sent again. */
   public void cutAfter(long index) throws IOException {
     List<SegmentFile> segments = segments();
+    if (segments.isEmpty()) {
+      return;
+    }
     SegmentFile last = segments.get(segments.size() - 1);
     long[] end = {-1};
     last.scan(entry -> end[0] = end[0] < 0 && entry.index() > index ? entry.at() : end[0]);

@@ -13,12 +13,17 @@ import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows why a voter cannot write or read its log, and opens the log again when its disk works. Thread-safe. */
+/**
+ * Knows why a voter cannot write or read its log or its scratch files, and opens the log again when its disk works.
+ * That also rebuilds its objects. Thread-safe.
+ */
 @ApiStatus.Internal
 public final class LogRepair {
   private static final Logger log = LoggerFactory.getLogger(LogRepair.class);
   /** How long after a failure the disk is tried again. */
   private static final long TRY_AGAIN_MS = 1_000;
+  /** A voter that was removed closes, too. By then the leader has told it. */
+  private static final int LOOKS_TO_REOPEN = 25;
 
   private final JournalDisk disk;
   private final VoterServer server;
@@ -26,7 +31,9 @@ public final class LogRepair {
   private final Executor worker;
   private final AtomicReference<Throwable> failure = new AtomicReference<>(); // of a write; null if the log works
   private volatile long failedNs; // when that was, or when the disk was tried last
+  private int closedLooks; // belongs to the thread that tries again
   private volatile boolean reopening;
+  private volatile boolean hasFailedWrite; // since the log was opened
   private volatile String unreadable; // why the log cannot be read; null if it can be
 
   /** @param worker the one thread that opens and closes the log */
@@ -50,7 +57,7 @@ public final class LogRepair {
     Throwable why = failure.get();
     return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
         : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
-        : disk.room().forCalls() ? Optional.empty() : Optional.of("its disk is full");
+        : disk.room().forCalls() ? server.arriving().problem() : Optional.of("its disk is full");
   }
 
   public Optional<String> unreadable() {
@@ -59,13 +66,29 @@ public final class LogRepair {
 
   /** The log could not be written, so Ratis writes nothing more to it. */
   void cannotWrite(Throwable why) {
+    hasFailedWrite = true;
     failedNs = System.nanoTime();
     if (failure.getAndSet(why) == null) {
       log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
           + "disk works and has room; then it completes the copy by itself", disk.files().directory(),
           why.getMessage());
     }
-    disk.patient().execute(() -> { // it cannot store what it would promise as an owner
+    stepAside();
+  }
+
+  /** The log still has all that the scratch files had, so it is read again. Another host leads meanwhile. */
+  public void lostScratch(Throwable why) {
+    if (failure.compareAndSet(null, why)) {
+      failedNs = System.nanoTime();
+      log.warn("a scratch file in {} is lost or damaged ({}). No data is lost: this host reads its journal again. If "
+          + "that happens often, check its disk, and what else deletes files there", disk.options().getDirectory(),
+          why.getMessage());
+      stepAside();
+    }
+  }
+
+  private void stepAside() {
+    disk.patient().execute(() -> { // it cannot keep what it would promise as an owner
       try {
         server.standForNoElection();
         handOver.toAnybody();
@@ -78,6 +101,9 @@ public final class LogRepair {
 
   /** The log has something that this host cannot read, so it applies nothing more. */
   void cannotRead(Throwable why) {
+    if (hasFailed() && !(why instanceof MalformedRecord)) {
+      return; // probably for the same reason. If not, it happens again when the log is open again
+    }
     unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();
     failure.set(why);
     log.error("the log cannot be read, so this host stops to follow it: {}. If its version is right, run 'holdfast "
@@ -91,9 +117,24 @@ public final class LogRepair {
 
   /** Called regularly. */
   public void tryAgain() {
+    closedLooks = isClosed() ? closedLooks + 1 : 0;
+    if (closedLooks == LOOKS_TO_REOPEN) {
+      worker.execute(this::noteClosed);
+    }
     if (hasFailed() && unreadable == null && !reopening && System.nanoTime() - failedNs > TRY_AGAIN_MS * 1_000_000) {
       reopening = true;
       worker.execute(this::reopen);
+    }
+  }
+
+  private boolean isClosed() {
+    return server.info().filter(info -> info.getLifeCycleState().isClosingOrClosed()).isPresent();
+  }
+
+  /** Ratis silently closes the log of a new voter that loses the leader before it has read of its own vote. */
+  private void noteClosed() {
+    if (isClosed() && failure.compareAndSet(null, new IOException("the log has closed itself"))) {
+      log.warn("the log in {} has closed itself, and is opened again", disk.files().directory());
     }
   }
 
@@ -101,14 +142,21 @@ public final class LogRepair {
   private void reopen() {
     LogFiles files = disk.files();
     try {
-      if (server.info().isPresent()) {
+      if (!hasFailed()) {
+        return; // it was closed on purpose meanwhile
+      } else if (server.info().isPresent()) {
         if (!disk.room().forCalls() || !files.canWrite()) {
           return;
         }
+        boolean cuts = hasFailedWrite; // a log that works confirms entries until it is closed
         long last = server.lastOnDisk();
         server.removeGroup();
-        files.cutAfter(last); // the disk may not have kept what it was told to keep after that
+        if (cuts) { // the disk may not have kept what it was told to keep after that
+          files.cutAfter(last);
+        }
       }
+      hasFailedWrite = false;
+      files.tidyArrived();
       files.prepare(true);
       Throwable mended = failure.get();
       server.addGroup(List.of());

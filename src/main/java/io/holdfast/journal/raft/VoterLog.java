@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -62,6 +63,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final Runnable whenVoter;
   private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
   private final UnappliedEntries unapplied = new UnappliedEntries();
+  private final AtomicLong bytesReplayed = new AtomicLong();
   private EntryReplay replay;
   private FollowerSnapshots snapshots;
   private boolean unreadable;
@@ -92,6 +94,11 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     return owner;
   }
 
+  /** Callable from any thread. */
+  long bytesReplayed() {
+    return bytesReplayed.get();
+  }
+
   // ---------------------------------------------------------------- entries
 
   @Override
@@ -112,7 +119,8 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   /** @return the entry at which the snapshot stands; null if there is none */
   private TermIndex replayAnew() throws IOException {
-    replay = new EntryReplay(files, replica::replay, read -> { });
+    bytesReplayed.set(0);
+    replay = new EntryReplay(files, replica::replay, bytesReplayed::addAndGet);
     snapshots = new FollowerSnapshots(disk, replica, replay, server.transport().candidacy()::mayLead);
     return replay.snapshot();
   }
@@ -341,6 +349,11 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /** From {@link #pause} until that snapshot is replayed. Ratis can take no other meanwhile. On any thread. */
+  boolean isReplacingState() {
+    return getLifeCycleState() != LifeCycle.State.RUNNING;
   }
 
   /** The snapshot is in its place. */

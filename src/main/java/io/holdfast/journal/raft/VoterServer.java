@@ -51,6 +51,7 @@ public final class VoterServer {
 
   private final JournalDisk disk;
   private final VoteGuard guard = new VoteGuard(VoterSettings.leastElectionMs(), System::nanoTime, this::lastOnDisk);
+  private final ArrivingSnapshot arriving;
   private final VoterTransport transport;
   private final AtomicLong requests = new AtomicLong();
   private final ClientId self = ClientId.randomId();
@@ -61,13 +62,15 @@ public final class VoterServer {
   /** @param address where this voter listens; with port 0 at any free one */
   public VoterServer(JournalDisk disk, InetSocketAddress address, ClusterIdentity identity) {
     this.disk = disk;
-    transport = new VoterTransport(address, identity, guard, VoterAddresses::of);
+    arriving = new ArrivingSnapshot(disk.files(), disk.room(), this::replaysSnapshot, System::nanoTime);
+    transport = new VoterTransport(address, identity, guard, arriving, VoterAddresses::of);
   }
 
   /** For another partition, at the port of partition 0. */
   public VoterServer(JournalDisk disk, VoterServer first) {
     this.disk = disk;
-    transport = new VoterTransport(first.transport, guard);
+    arriving = new ArrivingSnapshot(disk.files(), disk.room(), this::replaysSnapshot, System::nanoTime);
+    transport = new VoterTransport(first.transport, guard, arriving);
   }
 
   /**
@@ -93,7 +96,22 @@ public final class VoterServer {
     return guard;
   }
 
+  public ArrivingSnapshot arriving() {
+    return arriving;
+  }
+
   // ---------------------------------------------------------------- what it knows
+
+  private boolean replaysSnapshot() {
+    VoterLog following = voterLog;
+    return following != null && following.isReplacingState();
+  }
+
+  /** Of the snapshot and the entries after it. */
+  public long bytesReplayed() {
+    VoterLog following = voterLog;
+    return following == null ? 0 : following.bytesReplayed();
+  }
 
   /** The term of this host; null while another host owns the log. */
   public Ownership owner() {

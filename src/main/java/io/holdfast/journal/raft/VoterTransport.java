@@ -28,6 +28,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -46,6 +47,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -58,6 +60,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private static final long WATCH_EVERY_MS = 250;
   private static final long FORGET_EVERY_MS = 10_000;
+  private static final long REFUSE_AFTER_MS = 1_000;
 
   /** Ratis makes this by its name, so it must be public. */
   public static final class OfVoters implements RpcType {
@@ -88,6 +91,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final InetSocketAddress address;
   private final SSLContext tls;
   private final VoteGuard guard;
+  private final ArrivingSnapshot arriving;
   private final Function<String, InetSocketAddress> addresses;
   private final Map<String, OtherVoter> others = new ConcurrentHashMap<>(); // by their ids
   private final ScheduledExecutorService watchdog =
@@ -105,21 +109,22 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
    * @param address where this voter listens; with port 0 at any free one
    * @param addresses where the voter with an id listens now; null if that is not known
    */
-  VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard,
+  VoterTransport(InetSocketAddress address, ClusterIdentity identity, VoteGuard guard, ArrivingSnapshot arriving,
       Function<String, InetSocketAddress> addresses) {
-    this(address, identity.sslContext(), guard, addresses, null);
+    this(address, identity.sslContext(), guard, arriving, addresses, null);
   }
 
   /** For another partition of the same host. */
-  VoterTransport(VoterTransport first, VoteGuard guard) {
-    this(first.address, first.tls, guard, first.addresses, first);
+  VoterTransport(VoterTransport first, VoteGuard guard, ArrivingSnapshot arriving) {
+    this(first.address, first.tls, guard, arriving, first.addresses, first);
   }
 
-  private VoterTransport(InetSocketAddress address, SSLContext tls, VoteGuard guard,
+  private VoterTransport(InetSocketAddress address, SSLContext tls, VoteGuard guard, ArrivingSnapshot arriving,
       Function<String, InetSocketAddress> addresses, VoterTransport first) {
     this.first = first;
     this.address = address;
     this.guard = guard;
+    this.arriving = arriving;
     this.addresses = addresses;
     this.tls = tls;
     candidacy = new Candidacy(guard, this::division, this::connectAhead, watchdog);
@@ -319,11 +324,28 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       }
       case SNAPSHOT -> {
         InstallSnapshotRequestProto part = InstallSnapshotRequestProto.parseFrom(request.body());
-        addressee(part.getServerRequest());
+        RaftServer.Division own = addressee(part.getServerRequest());
         candidacy.heard();
-        return aside("voter-snapshot", () -> server.installSnapshot(part));
+        return aside("voter-snapshot", () -> install(part, own));
       }
       default -> throw new IOException(request.kind() + " is no request");
+    }
+  }
+
+  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part, RaftServer.Division own)
+      throws IOException {
+    SnapshotChunkProto chunk = part.getSnapshotChunk();
+    try {
+      return own.getRaftLog().getLastCommittedIndex() >= chunk.getTermIndex().getIndex() // Ratis only says so
+          ? server.installSnapshot(part) : arriving.take(chunk, () -> server.installSnapshot(part));
+    } catch (ArrivingSnapshot.NotNow refused) { // the leader sends heartbeats only while it waits for the reply
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(REFUSE_AFTER_MS));
+      throw refused;
+    } catch (IOException e) {
+      if (chunk.getDone() && own.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
+        own.getStateMachine().event().notifyLogFailed(e, null); // Ratis would never go on
+      }
+      throw e;
     }
   }
 

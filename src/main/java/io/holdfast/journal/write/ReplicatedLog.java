@@ -100,6 +100,9 @@ public interface ReplicatedLog extends Journal {
   /** For a start: whether this host has all committed entries, and has replayed those that it had missed. */
   boolean isCurrent();
 
+  /** About how much of its copy this host has received and replayed; 100 if it has nothing to read now. */
+  int percentRead();
+
   /** Why this host cannot keep a copy of the objects now; empty if it can. */
   Optional<String> problem();
 

@@ -72,7 +72,7 @@ class RatisBehaviourTest {
     void start(long quietMs) throws IOException {
       VoteGuard guard = new VoteGuard(quietMs, System::nanoTime, () -> Math.min(hides, division().getRaftLog()
           .getFlushIndex()));
-      transport = new VoterTransport(new InetSocketAddress("127.0.0.1", 0), IDENTITY, guard,
+      transport = new VoterTransport(new InetSocketAddress("127.0.0.1", 0), IDENTITY, guard, null,
           other -> silent || other.equals(cannotReach) ? null : VoterAddresses.of(other));
       server = VoterSettings.voter(id, directory.resolve(id), transport, any -> new State());
       server.start();

@@ -10,17 +10,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** Passes connections on to a port, each with a limited rate, as a slow network with fair queues does. */
-final class SlowLink implements AutoCloseable {
+public final class SlowLink implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final long bytesPerSecond;
 
-  SlowLink(InetSocketAddress target, long bytesPerSecond) throws IOException {
+  public SlowLink(InetSocketAddress target, long bytesPerSecond) throws IOException {
     this.bytesPerSecond = bytesPerSecond;
     new Thread(() -> accept(target), "slow-link").start();
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 
