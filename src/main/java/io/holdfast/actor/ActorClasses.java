@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ClassRevision;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorRules;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -117,6 +119,12 @@ public final class ActorClasses implements Shareable {
   public List<TypeModel> models() {
     return byType.values().stream().map(one -> one.type().model()).sorted(Comparator.comparing(TypeModel::name))
         .toList();
+  }
+
+  /** The classes that run in this JVM, by type. */
+  public Map<String, ClassRevision> deployed() {
+    return byType.values().stream().filter(one -> !one.isInWorkers())
+        .collect(Collectors.toMap(ActorClass::name, one -> one.state().revision()));
   }
 
   /** Says that no class of this type is deployed, which are, and what to do. */

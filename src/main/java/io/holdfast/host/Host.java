@@ -461,14 +461,15 @@ public final class Host implements Shareable {
   }
 
   /**
-   * Why this host does not take all calls now: it is starting or stopping, its disk or memory is full, or its cluster
-   * has no owner. Empty if it does. Another partition than 0 that is stopped does not count: no host can serve it.
+   * Why this host does not take all calls now: it is starting or stopping, its disk or memory is full, its cluster has
+   * no owner, or it came without classes of actors that the other hosts have. Empty if it does. Another partition than
+   * 0 that is stopped does not count: no host can serve it.
    */
   public Optional<String> notReady() {
     if (router.isClosed()) {
       return Optional.of("the host is stopping");
     }
-    Optional<String> ofCluster = overview.cluster().flatMap(ClusterControl::whyNoOwner);
+    Optional<String> ofCluster = progress().or(() -> overview.cluster().flatMap(ClusterControl::whyNoOwner));
     if (ofCluster.isPresent()) {
       return ofCluster;
     }
@@ -481,7 +482,19 @@ public final class Host implements Shareable {
       return ofCopy;
     }
     return !router.isOpen() || !directory.ready().succeeded() ? Optional.of("the host is starting")
-        : heap.isFull() ? Optional.of("its memory is nearly full") : Optional.empty();
+        : heap.isFull() ? Optional.of("its memory is nearly full") : missingClasses();
+  }
+
+  /** How far a host of a cluster that starts has read its journal; empty if it reads nothing now. */
+  @ApiStatus.Internal
+  public Optional<String> progress() {
+    return directory instanceof ClusterDirectory cluster ? cluster.progress() : Optional.empty();
+  }
+
+  /** Which classes of actors this host lacks, if that keeps it from being ready. */
+  @ApiStatus.Internal
+  public Optional<String> missingClasses() {
+    return directory instanceof ClusterDirectory cluster ? cluster.missingClasses() : Optional.empty();
   }
 
   /** Whether calls at this host reach the leader of its cluster now. True without a cluster. */

@@ -151,6 +151,10 @@ public final class StateModel {
     return upgrades;
   }
 
+  public ClassRevision revision() {
+    return ClassRevision.of(version, recordClass);
+  }
+
   /** What each component of the state is written as, by its name: {@code integer}, {@code string or null} … */
   public Map<String, String> components() {
     return StoredKind.ofComponents(recordClass);

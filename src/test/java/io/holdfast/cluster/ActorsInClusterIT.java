@@ -1,13 +1,11 @@
 package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cli.ShopExample;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
@@ -113,24 +111,18 @@ class ActorsInClusterIT {
         .map(tea -> tea.get("state_version").equals(Value.of(2))));
 
     lead(hosts.get(1));
-    assertThat(Calls.await(untouched.reserved(), "a read")).isEqualTo(7);
+    assertThat(cluster.owner()).as("the older class cannot take the states").isSameAs(hosts.get(0));
+    assertThat(Calls.await(objects.actor(Stock.class, "tea").reserved(), "a later state")).isNotNull();
     assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
-    for (Future<?> call : List.of(objects.actor(Stock.class, "tea").reserved(), objects.call("bob", "raise", 10))) {
-      assertThatThrownBy(() -> Calls.await(call, "a call of a later state")).isInstanceOf(Unavailable.class)
-          .hasMessageContaining("older than the state").hasMessageNotContaining("drop");
-    }
-    shoppers.until("the status of the cluster", () -> objects.host().clusterStatus().map(status ->
-        status.summary().contains("type stock, such as") && status.summary().contains("type employee, such as 'bob'")));
-    shoppers.until("messages that wait", () -> objects.host().overview().map(overview ->
-        overview.actors().get(0).delay().orElseThrow().text().contains("older than the state")));
+    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary())
+        .contains("has an older class than host", "actors of the type stock");
 
-    lead(hosts.get(0));
     replace(hosts.get(1), second);
     replace(hosts.get(2), second);
     lead(hosts.get(2));
     assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
     assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
-    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("unavailable");
+    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("class");
   }
 
   private void replace(HostProcess host, Path classes) throws Exception {

@@ -142,13 +142,17 @@ final class SimulatedCluster {
   }
 
   SimulatedHost start(int machine) {
+    return start(machine, SimulatedHost.Deployment.USUAL);
+  }
+
+  SimulatedHost start(int machine, SimulatedHost.Deployment classes) {
     SimulatedHost host = new SimulatedHost(this, machine, "host" + machine + "-" + ++starts);
     world.note(host + " starts");
     if (machine == hosts.size()) {
       hosts.add(host);
     }
     hosts.set(machine, host);
-    host.start(network, partitions, expected);
+    host.start(network, partitions, expected, classes);
     return host;
   }
 

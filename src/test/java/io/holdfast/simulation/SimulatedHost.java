@@ -9,7 +9,9 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.object.ObjectType;
 import io.holdfast.value.Value;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -25,12 +27,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One process of a simulated cluster, from its start until it is killed: a real {@link Host} on simulated threads. */
 final class SimulatedHost {
   private static final VertxOptions OPTIONS = new VertxOptions().setEventLoopPoolSize(1)
       .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false))
       .setAddressResolverOptions(new AddressResolverOptions().setHostsValue(Buffer.buffer()).addServer("127.0.0.1"));
+
+  /** The classes of a host. */
+  record Deployment(Supplier<Deployable> actors, List<ObjectType> types) {
+    static final Deployment USUAL = new Deployment(() -> Actors.of(Courier.CourierActor.class), List.of(Ledger.TYPE));
+  }
 
   final int machine;
   final String nodeId;
@@ -65,16 +73,17 @@ final class SimulatedHost {
     return thread;
   }
 
-  void start(SimulatedNetwork network, int partitions, int expected) {
+  void start(SimulatedNetwork network, int partitions, int expected, Deployment classes) {
     Vertx vertx = vertx();
-    HostOptions options = new HostOptions().addType(Ledger.TYPE).setPartitions(partitions)
+    HostOptions options = new HostOptions().setPartitions(partitions)
         .setReplaceAfterMs(SimulatedCluster.REPLACE_AFTER_MS);
+    classes.types.forEach(options::addType);
     if (log != null) {
       options.setJournal(log).setExpectedVoters(expected);
     }
     Platform platform = new Platform(core.scheduler(), new Random(world.random.nextLong()), () -> 0,
         Optional.of(network.join(this)));
-    entrance.execute(() -> vertx.deployVerticle(Actors.of(Courier.CourierActor.class))
+    entrance.execute(() -> vertx.deployVerticle(classes.actors.get())
         .compose(deployed -> Host.start(vertx, options, starting -> host = starting, platform)).onComplete(ready));
   }
 

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,10 +38,11 @@ final class Census {
         .collect(Collectors.groupingBy(Share.Copy::partition));
     List<Group> groups = IntStream.range(0, layout.count())
         .mapToObj(partition -> group(partition, copies.getOrDefault(partition, List.of()), present)).toList();
+    Set<String> outdone = ClassCheck.outdone(List.copyOf(present.values()));
     List<Site> sites = Stream.concat(present.keySet().stream(),
         groups.stream().flatMap(group -> group.seats().stream()).map(Seat::host)).distinct().sorted()
-        .map(host -> new Site(host, state(present.get(host), isLost.test(host)), layout.retired().contains(host)))
-        .toList();
+        .map(host -> new Site(host, state(present.get(host), isLost.test(host)), layout.retired().contains(host),
+            outdone.contains(host))).toList();
     return new Placement(layout.copies(), sites, groups);
   }
 

@@ -47,6 +47,7 @@ public final class ClusterControl {
   private final Layouts layouts;
   private final Division division;
   private final Balancer balancer;
+  private final ClassCheck classes;
   private final Scheduler clock;
   private final Map<Integer, Long> stoppedSinceMs = new HashMap<>(); // when this node first saw it; guarded by this
 
@@ -59,6 +60,7 @@ public final class ClusterControl {
     succession = first.succession;
     peers = node.peers();
     layouts = node.layouts();
+    classes = node.classes();
     clock = node.clock();
   }
 
@@ -110,8 +112,9 @@ public final class ClusterControl {
 
   public ClusterStatus status() {
     ClusterStatus status = statusOfVotes();
-    return peers.problemOfDiscovery().map(problem -> new ClusterStatus(status.hosts(), status.available(),
-        status.spare(), status.summary() + " " + problem, status.partitioning())).orElse(status);
+    return new ClusterStatus(status.hosts(), status.available(), status.spare(),
+        Stream.of(Optional.of(status.summary()), classes.summary(), peers.problemOfDiscovery())
+            .flatMap(Optional::stream).collect(Collectors.joining(" ")), status.partitioning());
   }
 
   private ClusterStatus statusOfVotes() {
@@ -294,6 +297,11 @@ public final class ClusterControl {
   public Future<String> remove(String name) {
     return clock.ask(() -> {
       List<ClusterHost> hosts = isDivided() ? hosts(partitions()) : hosts();
+      Optional<String> replaced = peers.awayAs(name).filter(gone -> hosts.stream().noneMatch(host ->
+          host.id().equals(gone) || host.address().equals(name) || host.id().startsWith(name)));
+      if (replaced.isPresent()) { // a new host has taken its place
+        return Future.succeededFuture(replaced.get());
+      }
       ClusterHost host = find(hosts, name);
       if (isDivided() && !lacksData(host)) {
         return balancer.retire(host.id()).map(host.id());
@@ -343,6 +351,9 @@ public final class ClusterControl {
       } else if (!next.present()) {
         throw new BadArguments(shown(next) + " is not in the cluster now; start it, or choose another host");
       }
+      Optional.ofNullable(peers.all().get(next.node())).flatMap(classes::whyNotLead).ifPresent(lack -> {
+        throw new BadArguments(shown(next) + " " + lack + "; deploy it there, or choose another host");
+      });
       // The log of this host may hear of the next leader later than its link, or give up just before that one wins.
       return succession.handOver(next.id()).transform(voted -> first.whenLed().compose(serves ->
           voted.succeeded() || next.node().equals(leadership.leader()) ? Future.succeededFuture(next.id())

@@ -63,6 +63,7 @@ public final class ClusterDirectory implements Directory {
   private final Promise<Void> ready = Promise.promise();
   private final List<Runnable> atStop = new ArrayList<>();
   private Parts local; // this and the rest: set by connect
+  private ClassCheck classes;
   private PartitionCores cores;
   private Founding founding; // null if this node cannot vote
   private FirstVoters firstVoters;
@@ -108,15 +109,17 @@ public final class ClusterDirectory implements Directory {
   /** Completes the core. The parts of the host need this directory first, so the constructor cannot. */
   public void connect(Parts parts) {
     local = parts;
-    PartitionCore.Node node = new PartitionCore.Node(log, link, peers, layouts, clock, parts, this::routeAgain);
-    cores = new PartitionCores(leadership, node, () -> ready.future().succeeded());
+    classes = new ClassCheck(peers, parts);
+    PartitionCore.Node node = new PartitionCore.Node(log, link, peers, layouts, clock, parts, classes,
+        this::routeAgain);
+    cores = new PartitionCores(leadership, node);
     PartitionCore first = cores.first();
     layouts.connect(type -> parts.actors().classes().model(type) != null, (next, publish) -> {
       cores.adopt(next, publish);
       division.look();
     });
     founding = log == null ? null : new Founding(first, node, members, options.getExpectedVoters());
-    firstVoters = new FirstVoters(log, first, peers, layouts, options.getExpectedVoters());
+    firstVoters = new FirstVoters(log, first, peers, layouts, clock, options.getExpectedVoters());
     leaderSessions = new LeaderSessions(leadership, first.forwarder, link, parts.sessions(), clock);
     followerSessions = new FollowerSessions(leadership, first.forwarder, link, parts.sessions(), clock);
     sessionChecks = new SessionChecks(cores, node);
@@ -161,7 +164,10 @@ public final class ClusterDirectory implements Directory {
           if (!isStopped()) {
             atStop.add(clock.every(Peers.LOOK_EVERY_MS, this::look)::stop);
             atStop.add(clock.every(SessionTable.SWEEP_EVERY_MS, sessionChecks::sweep)::stop);
-            atStop.add(local.actors().classes().whenChanged(() -> clock.run(division::look)));
+            atStop.add(local.actors().classes().whenChanged(() -> {
+              classes.read();
+              clock.run(division::look);
+            }));
             look();
             lookWhileStarting();
           }
@@ -181,21 +187,40 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
     division.look();
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
-    if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && hasPartitions()) {
+    if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && division.hasBegun()
+        && layouts.isLatest() && hasPartitions()) {
+      classes.started();
       ready.tryComplete();
     } else if (!ready.future().isComplete()) {
       clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting);
     }
   }
 
-  /** A partition without a quorum must not keep the host from serving the others. */
+  /** The next step of a rolling restart relies on this host, so it also waits for copies that are missing. */
   private boolean hasPartitions() {
-    return division.hasBegun() && layouts.isLatest() && (cores.areUpToDate() || peers.hasWaitedLongEnough());
+    if (!cores.incomplete(balancer.placement()).isEmpty()) {
+      return false;
+    }
+    cores.caughtUp();
+    return balancer.placement().comingTo(peers.self().voter()).isEmpty();
+  }
+
+  /** While this node starts: says how far it has read its copies. Empty if it waits for others. On any thread. */
+  public Optional<String> progress() {
+    return ready.future().isComplete() ? Optional.empty() : cores.progress();
+  }
+
+  /** See {@link ClassCheck#whyNotReady}. */
+  public Optional<String> missingClasses() {
+    return classes.whyNotReady();
   }
 
   /** What this node waits for before it is ready, and what to do. Call it on the core's thread. */
   public String awaited() {
-    if (!peers.haveMet()) {
+    Optional<String> progress = progress();
+    if (progress.isPresent()) {
+      return "It is " + progress.get() + ".";
+    } else if (!peers.haveMet()) {
       return "It waits for the other members of the cluster to say whether they run Holdfast.";
     } else if (log != null || peers.haveMetVoter()) {
       return Optional.of(control.status()).filter(status -> !status.available()).map(ClusterStatus::summary)
@@ -234,6 +259,7 @@ public final class ClusterDirectory implements Directory {
   }
 
   private void look() {
+    classes.look();
     cores.all().forEach(PartitionCore::look);
     firstVoters.look();
     lookWhoBegins();

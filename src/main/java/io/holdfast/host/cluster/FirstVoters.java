@@ -1,43 +1,61 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The voters of partition 0, once its log has begun ({@link Founding}). The leader gives other hosts a vote until there
- * are enough, or the {@link Balancer} does. Runs on the core's thread.
+ * are enough, also in the place of a lost one, or the {@link Balancer} does. Runs on the core's thread.
  */
 final class FirstVoters {
   private static final Logger logger = LoggerFactory.getLogger(FirstVoters.class);
   /** The leader makes so many hosts voters by itself, or more if they expect more. */
   static final int ENOUGH = 3;
+  /** The leader takes that vote away at once, unless it is lost itself. */
+  private static final int LOOKS_TO_REPLACE = 20;
 
   private final ReplicatedLog log; // null if this node cannot vote
   private final Voters voters;
   private final Leadership leadership;
   private final Peers peers;
   private final Layouts layouts;
+  private final Scheduler clock;
   private final int expected;
+  private final boolean isNew;
+  private int currentSince = Integer.MAX_VALUE; // in looks
 
   /** @param expected how many hosts begin the log; 0 if this one leaves that to others */
-  FirstVoters(ReplicatedLog log, PartitionCore first, Peers peers, Layouts layouts, int expected) {
+  FirstVoters(ReplicatedLog log, PartitionCore first, Peers peers, Layouts layouts, Scheduler clock, int expected) {
+    this.clock = clock;
     this.log = log;
     this.peers = peers;
     this.layouts = layouts;
     this.expected = expected;
+    isNew = log != null && !log.hasVoted();
     voters = first.voters;
     leadership = first.leadership;
   }
 
   /** Whether this node has its vote, unless it gets none, and has replayed the log. */
   boolean isUpToDate() {
-    return log == null || (log.isVoter() ? log.isCurrent() : log.hasVoted() || peers.hasWaitedLongEnough()
-        || layouts.current().isDivided() || peers.those(Peer::hasLog).size() >= Math.max(ENOUGH, expected));
+    return log == null || (log.isVoter() ? log.isCurrent() && !countsReplaced()
+        : log.hasVoted() || peers.hasWaitedLongEnough() || layouts.current().isDivided()
+            || peers.those(Peer::hasLog).size() >= Math.max(ENOUGH, expected));
+  }
+
+  /** While the voter that this one replaces still counts, the loss of another would cost the quorum. */
+  private boolean countsReplaced() {
+    currentSince = Math.min(currentSince, peers.looks());
+    return isNew && !layouts.current().isDivided() && voters.ids().size() > Math.max(ENOUGH, expected)
+        && away().findAny().isPresent() && peers.looks() - currentSince < LOOKS_TO_REPLACE;
   }
 
   /** Changes the voters, if that is due. */
@@ -65,9 +83,27 @@ final class FirstVoters {
       return said.hasLog() ? Optional.empty() : Optional.of(() -> takeVoteWithoutLog(said.voter()));
     } else if (!said.hasVoted() && ids.size() < Math.max(ENOUGH, said.expected()) && !layouts.current().isDivided()) {
       return Optional.of(() -> voters.giveVote(node));
+    } else if (said.isFresh() && !said.hasLog() && !layouts.current().isDivided()) {
+      return away().max(Comparator.comparing(voter -> peers.away(voter).map(Peer::address)
+          .equals(Optional.of(said.address())))).map(lost -> () -> replace(lost, node));
     }
     // It was removed, or the change that should give it a vote has failed. It would wait for entries for ever.
     return said.hasLog() ? Optional.of(() -> voters.dismiss(node)) : Optional.empty();
+  }
+
+  private Stream<String> away() {
+    return voters.ids().stream().filter(voter -> !voter.equals(log.id()) && peers.nodeOf(voter).isEmpty());
+  }
+
+  /** Mostly the new host is the same machine, with a new disk. It has its copy before the other loses its vote. */
+  private Future<Void> replace(String lost, String node) {
+    return voters.giveVote(node).compose(votes -> clock.ask(() -> {
+      if (away().noneMatch(lost::equals)) {
+        return Future.succeededFuture();
+      }
+      logger.warn("a host with an empty data directory has taken the place of host {}, which is away", lost);
+      return voters.takeVote(lost);
+    }));
   }
 
   /** With an empty log and its old vote, the host could help to elect a leader that lacks something. */

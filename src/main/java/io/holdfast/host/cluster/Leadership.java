@@ -79,9 +79,9 @@ final class Leadership {
     return may;
   }
 
-  /** Returns the term that is handed over; null if this node runs no calls. */
+  /** Returns the term that is handed over; null if this node has none, or hands over already. */
   Term beginHandOver() {
-    Term term = serving();
+    Term term = keeping();
     if (term != null) {
       become(new Role.HandingOver(term));
     }

@@ -8,6 +8,7 @@ import io.holdfast.journal.write.VoterIds;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,12 @@ final class OwnCopy {
 
   boolean isChanging() {
     return !lastChange.isComplete();
+  }
+
+  /** See {@link ReplicatedLog#percentRead}; empty if it has no copy. */
+  OptionalInt percentRead() {
+    ReplicatedLog now = log;
+    return now != null ? OptionalInt.of(now.percentRead()) : isChanging() ? OptionalInt.of(0) : OptionalInt.empty();
   }
 
   Optional<String> problem() {

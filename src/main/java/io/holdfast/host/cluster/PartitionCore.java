@@ -52,7 +52,7 @@ final class PartitionCore implements PartitionEvents {
    * @param routeAgain has this node route a call anew
    */
   record Node(ReplicatedLog first, NodeLink link, Peers peers, Layouts layouts, Scheduler clock,
-      ClusterDirectory.Parts local, Consumer<Call> routeAgain) {
+      ClusterDirectory.Parts local, ClassCheck classes, Consumer<Call> routeAgain) {
   }
 
   PartitionCore(Leadership leadership, Node node) {
@@ -67,7 +67,8 @@ final class PartitionCore implements PartitionEvents {
         this::whyNoLeader);
     names = new ClusterNames(leadership, forwarder, node.link, places, local.objects(), node.layouts);
     voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
-    succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock);
+    succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock,
+        this::betterLeader);
     node.link.answer(leadership.topic(SERVES), (from, said) -> leads() ? Future.succeededFuture(Value.none())
         : Future.failedFuture(NodeLink.ELSEWHERE));
   }
@@ -132,7 +133,14 @@ final class PartitionCore implements PartitionEvents {
       copy.problem().ifPresent(why -> voters.successor().ifPresent(next -> succession.handOver(next).onSuccess(done ->
           logger.warn("this host has handed {} over to host {}, because {}", index == 0 ? "the objects of the cluster"
               : "partition " + index, VoterIds.hostOf(next), why))));
+      succession.yieldToBetter();
     }
+  }
+
+  /** A voter with classes that this host lacks. */
+  private Optional<String> betterLeader() {
+    return voters.successor(other -> other.takesWork() && !node.layouts.current().retired().contains(other.voter())
+        && local.partitions().find(index).filter(own -> node.classes.shouldLead(other, own)).isPresent());
   }
 
   void met(String other, Peer said, boolean isNew) {

@@ -1,11 +1,11 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,15 +18,13 @@ final class PartitionCores implements Peers.Own {
   private static final long REST_MS = 30_000;
 
   private final PartitionCore.Node node;
-  private final BooleanSupplier isReady;
   private final List<Consumer<PartitionCore>> setUps = new ArrayList<>();
   private volatile List<PartitionCore> all;
+  private volatile boolean hasCaughtUp;
   private volatile long restUntilMs = Long.MIN_VALUE;
 
-  /** @param isReady whether this node has started */
-  PartitionCores(Leadership ofFirst, PartitionCore.Node node, BooleanSupplier isReady) {
+  PartitionCores(Leadership ofFirst, PartitionCore.Node node) {
     this.node = node;
-    this.isReady = isReady;
     all = List.of(new PartitionCore(ofFirst, node));
   }
 
@@ -71,17 +69,53 @@ final class PartitionCores implements Peers.Own {
     node.peers().greetAll();
   }
 
-  /** Whether each partition has a leader, and each copy here has caught up. */
-  boolean areUpToDate() {
-    return all.stream().skip(1).allMatch(core -> core.leadership.leader() != null && !core.copy.isChanging()
-        && Optional.ofNullable(core.copy.log()).filter(log -> !log.isCurrent()).isEmpty());
+  /**
+   * The partitions beyond the first for which a start has to wait: until they have a leader, and the copy here is
+   * complete and replayed. One without a quorum must not keep the host from serving the others for long.
+   */
+  List<Integer> incomplete(Placement now) {
+    String host = node.peers().self().voter();
+    return all.stream().skip(1).filter(core -> {
+      Placement.Group group = now.groups().get(core.index);
+      ReplicatedLog log = core.copy.log();
+      boolean isLed = core.leadership.leader() != null;
+      boolean isBehind = log == null ? group.isAt(host) : !log.isCurrent();
+      return core.copy.isChanging()
+          || (node.peers().hasWaitedLongEnough() ? isBehind && group.spare() >= 0 : isBehind || !isLed);
+    }).map(core -> core.index).toList();
+  }
+
+  /** Says how far this host has read its copies; empty if it has nothing to read now. */
+  Optional<String> progress() {
+    double percent = all.stream().flatMapToInt(core -> core.copy.percentRead().stream()).average().orElse(100);
+    return percent < 100 ? Optional.of("reading the journal, " + (int) percent + " %") : Optional.empty();
+  }
+
+  /** This node has what it had before its start, so it may be given more. */
+  void caughtUp() {
+    hasCaughtUp = true;
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return hasCaughtUp;
+  }
+
+  @Override
+  public boolean takesWork() {
+    return hasCaughtUp && node.clock().nowMs() >= restUntilMs;
+  }
+
+  @Override
+  public HostClasses classes() {
+    return node.classes().own();
   }
 
   Future<Void> handOver() {
     restUntilMs = node.clock().nowMs() + REST_MS;
-    Future<Void> told = all.size() == 1 ? Future.succeededFuture() : node.peers().greetAll();
+    Future<Void> told = node.peers().greetAll();
     List<Future<Void>> each = all.stream().map(PartitionCore::handOver).toList();
-    return told.compose(heard -> Future.join(each)).mapEmpty();
+    return (all.size() == 1 ? each.get(0) : told.compose(heard -> Future.join(each))).mapEmpty();
   }
 
   @Override
@@ -92,7 +126,7 @@ final class PartitionCores implements Peers.Own {
           : new Share(0, true, false, false, false, List.of(), List.of());
     }
     return new Share(layout.version(), true, all.stream().noneMatch(core -> core.copy.isChanging()),
-        isReady.getAsBoolean() && node.clock().nowMs() >= restUntilMs, node.local().isShortOfMemory().getAsBoolean(),
+        takesWork(), node.local().isShortOfMemory().getAsBoolean(),
         all.stream().filter(core -> receiver.equals(core.leadership.leader())).map(core -> core.index).toList(),
         all.stream().flatMap(core -> core.described().stream()).toList());
   }

@@ -22,12 +22,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param owner the node that it takes for the owner of the objects; empty if it knows none
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
  * @param consents whether it takes part in {@link Founding}, and takes links: false for voters of 0.2 and 0.3
+ * @param takesWork whether it has caught up after its start, and is not about to stop
+ * @param isFresh whether it is starting, with a data directory that has never been in a cluster
  * @param share its part in the other partitions; all else is about partition 0
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
-    boolean consents, Share share) {
+    boolean consents, boolean takesWork, boolean isFresh, HostClasses classes, Share share) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -35,12 +37,16 @@ public record Peer(boolean objects, String voter, String host, int port, String 
   }
 
   static Peer of(DictValue said) {
+    Share share = Share.of(said.entries().get(Value.of("share")));
+    Value takesWork = said.entries().getOrDefault(Value.of("takes_work"),
+        Value.of(share == Share.NONE || share.takesWork())); // versions 0.2 and 0.3 do not say it
     return new Peer(said.get("objects").equals(Value.of(true)), text(said.get("voter")), text(said.get("host")),
         (int) ((IntValue) said.get("port")).value(), text(said.get("cluster")),
         said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
-        Value.of(true).equals(said.get("consents")), Share.of(said.entries().get(Value.of("share"))));
+        Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
+        Value.of(true).equals(said.get("is_fresh")), HostClasses.of(said.entries().get(Value.of("classes"))), share);
   }
 
   private static String text(Value value) {
@@ -55,6 +61,11 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return !cluster.isEmpty();
   }
 
+  /** Whether it votes, or may be given a partition. */
+  boolean mayLead() {
+    return hasLog() || canVote() && share.isMember();
+  }
+
   /** Whether it takes the node that it has said this to, which has that id, for the leader of the partition. */
   boolean follows(String node, int partition) {
     return partition == 0 ? owner.equals(node) : share.follows().contains(partition);
@@ -63,6 +74,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
   DictValue toValue() {
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
-        "written", written, "owner", owner, "problem", problem, "consents", consents, "share", share.toValue());
+        "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
+        "is_fresh", isFresh, "classes", classes.toValue(), "share", share.toValue());
   }
 }

@@ -12,6 +12,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +63,14 @@ final class Peers {
   interface Own {
     Share share(String receiver);
 
+    /** Whether it has what it had before its start. */
+    boolean hasCaughtUp();
+
+    /** See {@link Peer#takesWork}. */
+    boolean takesWork();
+
+    HostClasses classes();
+
     /** Why this host cannot keep one of its copies now; empty if it can, or has none. */
     Optional<String> problem();
   }
@@ -82,7 +91,7 @@ final class Peers {
   private Listener listener;
   private Own own;
   private volatile int looks;
-  private List<?> told = List.of(Optional.empty(), Share.NONE.news()); // what the others know of this host
+  private List<?> told = List.of(); // what the others know of this host
   private volatile String refusal; // why this host may not take part; null if it may
 
   Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
@@ -128,7 +137,7 @@ final class Peers {
 
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
-    List<?> news = List.of(problem(), own.share(nodeId).news());
+    List<?> news = List.of(problem(), own.share(nodeId).news(), own.takesWork(), own.classes());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));
@@ -274,10 +283,14 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, share)
+            false, false, false, HostClasses.UNKNOWN, share)
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), true, share);
+            problem().orElse(""), true, own.takesWork(), isFresh(), own.classes(), share);
+  }
+
+  private boolean isFresh() {
+    return !own.hasCaughtUp() && !log.hasVoted() && log.note(ReplicatedLog.Note.HOSTS).isEmpty();
   }
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
@@ -329,6 +342,12 @@ final class Peers {
   /** What a voter has said last before it left; empty if it is there, or never was. */
   Optional<Peer> away(String voter) {
     return Optional.ofNullable(away.get(voter));
+  }
+
+  /** The voter that has left, and had that address or an id that begins so. */
+  Optional<String> awayAs(String name) {
+    return away.values().stream().filter(gone -> gone.voter().startsWith(name) || gone.address().equals(name))
+        .map(Peer::voter).min(Comparator.naturalOrder()).filter(voter -> !name.isEmpty());
   }
 
   /** Whether any other node can vote, or could before it left. */

@@ -35,10 +35,19 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     LOST
   }
 
-  /** A host. @param isRetired whether it was removed, and has to give its copies up */
-  record Site(String host, State state, boolean isRetired) {
+  /**
+   * A host.
+   *
+   * @param isRetired whether it was removed, and has to give its copies up
+   * @param isOutdone whether another one has all its classes of actors, and more
+   */
+  record Site(String host, State state, boolean isRetired, boolean isOutdone) {
     boolean takesWork() {
       return state == State.READY && !isRetired;
+    }
+
+    boolean takesLeads() {
+      return takesWork() && !isOutdone;
     }
 
     boolean leaves() {
@@ -114,7 +123,7 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
   /** The same, but no move is planned to that host or in that partition. Either may be none that exists. */
   Placement without(String host, int partition) {
     return new Placement(copies, sites.stream().map(site -> site.host.equals(host) && site.state == State.READY
-        ? new Site(host, State.BUSY, site.isRetired) : site).toList(), groups.stream().map(group ->
+        ? new Site(host, State.BUSY, site.isRetired, site.isOutdone) : site).toList(), groups.stream().map(group ->
         group.partition == partition ? new Group(partition, null, group.seats, group.objects, group.bytes) : group)
         .toList());
   }
@@ -122,6 +131,14 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
   /** Safety comes first, then even copies, then even leaders. Empty if all is well, or nothing can be done now. */
   Optional<Move> next() {
     return new Planner().next();
+  }
+
+  /** The partitions that lack a copy and are about to get it at this host, or still count the one it replaces. */
+  List<Integer> comingTo(String host) {
+    Planner planner = new Planner();
+    return groups.stream().filter(group -> planner.takers.contains(host) && group.spare() >= 0
+        && (planner.lacksCopyAt(group, host) || group.isAt(host) && group.seats.size() > planner.wanted
+            && group.working() < group.seats.size())).map(Group::partition).toList();
   }
 
   /** Has the sums that all rules need. */
@@ -135,6 +152,14 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     private final List<String> takers = sites.stream().filter(Site::takesWork).map(Site::host).sorted(byCopies)
         .toList();
     private final long wanted = Math.min(copies, sites.stream().filter(site -> !site.isRetired).count());
+    /** As {@code kept}, without the partitions that are amid a move. */
+    private final Map<String, Long> needed = groups.stream().filter(group -> group.seats.size() <= wanted)
+        .flatMap(group -> group.seats.stream()).collect(Collectors.groupingBy(Seat::host, Collectors.counting()));
+    /** The most copies that one of the hosts has, or would have without those that are away. */
+    private final double share = Math.max(
+        takers.stream().mapToLong(host -> kept.getOrDefault(host, 0L)).max().orElse(0),
+        Math.ceil(groups.size() * (double) wanted
+            / sites.stream().filter(site -> !site.leaves() && site.state != State.AWAY).count()));
 
     Optional<Move> next() {
       return first(this::removal).or(() -> first(this::replacement)).or(this::evenCopies).or(this::evenLeaders);
@@ -163,14 +188,26 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
               : group.seats.stream().filter(other -> other != seat && other.mayLead()
                   && byHost.get(other.host()).state == State.READY)
                   .min(Comparator.comparing((Seat other) -> byHost.get(other.host()).leaves())
+                      .thenComparing(other -> byHost.get(other.host()).isOutdone)
                       .thenComparing(other -> leadsOf(other.host())))
                   .map(next -> new Move(Kind.LEAD, group, next.voter)));
     }
 
     private Optional<Move> replacement(Group group) {
       long staying = group.seats.stream().filter(seat -> !byHost.get(seat.host()).leaves()).count();
-      return staying >= wanted || group.seats.size() > wanted ? Optional.empty()
-          : takers.stream().filter(host -> !group.isAt(host)).findFirst().map(host -> new Move(Kind.ADD, group, host));
+      return takers.stream().filter(host -> lacksCopyAt(group, host)
+          || staying < wanted && group.seats.size() <= wanted && !group.isAt(host)).findFirst()
+          .map(host -> new Move(Kind.ADD, group, host));
+    }
+
+    /**
+     * A host takes the place of one that is away if the two have one share between them. Mostly it is the same machine,
+     * with a new disk. It would get as many copies anyway, so there is no reason to wait for the other.
+     */
+    private boolean lacksCopyAt(Group group, String host) {
+      return !group.isAt(host) && (group.seats.size() < wanted || group.seats.size() == wanted && group.seats.stream()
+          .anyMatch(seat -> byHost.get(seat.host()).state == State.AWAY
+              && needed.get(seat.host()) + kept.getOrDefault(host, 0L) <= share));
     }
 
     /** Adds a copy at the emptiest host; {@link #removal} then takes it from the fullest. Partition 0 stays. */
@@ -191,7 +228,8 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     }
 
     private Optional<Move> evenLeaders() {
-      int least = takers.stream().mapToInt(this::leadsOf).min().orElse(Integer.MAX_VALUE - 1);
+      int least = sites.stream().filter(Site::takesLeads).mapToInt(site -> leadsOf(site.host)).min()
+          .orElse(Integer.MAX_VALUE - 1);
       return sites.stream().map(Site::host).filter(host -> leadsOf(host) > least + 1)
           .sorted(Comparator.comparing(this::leadsOf).reversed()).flatMap(host -> relief(host).stream()).findFirst();
     }
@@ -206,7 +244,7 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
       while (!from.isEmpty()) {
         for (Group group : leads.getOrDefault(from.poll(), List.of())) {
           for (Seat seat : group.partition == 0 ? List.<Seat>of() : group.seats) {
-            if (seat.mayLead() && byHost.get(seat.host()).takesWork() && seen.add(seat.host())) {
+            if (seat.mayLead() && byHost.get(seat.host()).takesLeads() && seen.add(seat.host())) {
               if (leadsOf(seat.host()) < leadsOf(busiest) - 1) {
                 return Optional.of(new Move(Kind.LEAD, group, seat.voter));
               }

@@ -12,7 +12,8 @@ import org.jetbrains.annotations.ApiStatus;
  *    └──────────── from each of them: its term is over, or another leader speaks ───────┘
  * </pre>
  *
- * <p>Each role ends in {@link Stopped} when the host stops.
+ * <p>A host that lacks classes goes from {@link TakingOver} straight to {@link HandingOver}. Each role ends in
+ * {@link Stopped} when the host stops.
  */
 @ApiStatus.Internal
 public sealed interface Role {

@@ -10,6 +10,7 @@ import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.journal.write.VoterIds;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,8 @@ final class Succession {
   private static final long LATE_INTRODUCTIONS_MS = 3_000;
   /** How long a former leader waits for the end of its objects before it sends calls to the next. */
   private static final long DISCARDING_MS = 1_000;
+  /** Each attempt to hand over pauses the calls. */
+  private static final long YIELD_AGAIN_MS = 10_000;
 
   private final Leadership leadership;
   private final OwnCopy copy;
@@ -52,17 +56,21 @@ final class Succession {
   private final Forwarder forwarder;
   private final ClusterNames names;
   private final Scheduler clock;
+  private final Supplier<Optional<String>> betterLeader;
   private final Set<String> untold = new HashSet<>(); // nodes that will be told again that this one leads
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
   private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
   private long latestTerm; // of a log
+  private long yieldAgainMs = Long.MIN_VALUE;
   private Runnable whenLeading = () -> { };
   private BiConsumer<String, Boolean> beforeFollowing = (leader, hasNoLog) -> { };
   private Runnable whenLed = () -> { };
 
+  /** @param betterLeader gives a voter that can run objects which this host cannot */
   Succession(Leadership leadership, OwnCopy copy, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
-      ClusterNames names, Scheduler clock) {
+      ClusterNames names, Scheduler clock, Supplier<Optional<String>> betterLeader) {
+    this.betterLeader = betterLeader;
     this.leadership = leadership;
     this.copy = copy;
     this.peers = peers;
@@ -123,7 +131,7 @@ final class Succession {
     introduced = Future.join(List.copyOf(all.values()));
     all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
     clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values()))).onComplete(done -> {
-      if (serve(term)) {
+      if (leadership.keeping() == term && !yieldToBetter() && serve(term)) {
         List<Phase> phases = new ArrayList<>(term.phases());
         phases.add(new Phase("restoring objects", restoredMs));
         phases.add(new Phase("hearing the other nodes", leadership.msSinceElection()));
@@ -181,9 +189,29 @@ final class Succession {
     }
   }
 
+  /** Hands over if another voter has classes that this host lacks, also before the first call. Returns whether. */
+  boolean yieldToBetter() {
+    Optional<String> better = leadership.keeping() == null || clock.nowMs() < yieldAgainMs ? Optional.empty()
+        : betterLeader.get();
+    better.ifPresent(voter -> handOver(leadership.beginHandOver(), voter).onComplete(done -> clock.run(() -> {
+      if (done.succeeded()) {
+        logger.warn("this host has handed {} over to host {}, which has classes that this one lacks",
+            leadership.partition() == 0 ? "the objects of the cluster" : "partition " + leadership.partition(),
+            VoterIds.hostOf(voter));
+      } else {
+        yieldAgainMs = clock.nowMs() + YIELD_AGAIN_MS;
+        remind();
+      }
+    })));
+    return better.isPresent();
+  }
+
   /** Hands the objects over to that voter. Fails if this node keeps them. */
   Future<Void> handOver(String voter) {
-    Term term = leadership.beginHandOver();
+    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
+  }
+
+  private Future<Void> handOver(Term term, String voter) {
     if (term == null) {
       return Future.failedFuture(new Unavailable("this host does not own them now; try again in a moment"));
     }

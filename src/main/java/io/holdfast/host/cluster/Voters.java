@@ -15,7 +15,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,9 +91,17 @@ final class Voters {
 
   /** The voter that can lead next; empty if there is no other. */
   Optional<String> successor() {
+    return successor(any -> true);
+  }
+
+  /** The same among those whose host is like that. */
+  Optional<String> successor(Predicate<Peer> like) {
     Map<String, Peer> others = others();
-    return all().stream().filter(voter -> others.containsKey(voter.id()) && others.get(voter.id()).problem().isEmpty())
-        .max(Comparator.comparing((Voter voter) -> others.get(voter.id()).share().takesWork())
+    others.values().removeIf(host -> !host.problem().isEmpty() || !like.test(host));
+    Set<String> outdone = ClassCheck.outdone(List.copyOf(others.values()));
+    return all().stream().filter(voter -> others.containsKey(voter.id()))
+        .max(Comparator.comparing((Voter voter) -> others.get(voter.id()).takesWork())
+            .thenComparing(voter -> !outdone.contains(VoterIds.hostOf(voter.id())))
             .thenComparingLong(Voter::index)).map(Voter::id);
   }
 

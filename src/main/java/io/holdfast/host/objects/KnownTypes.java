@@ -5,11 +5,13 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.ClassRevision;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.BuiltInTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -103,6 +106,14 @@ public final class KnownTypes {
   /** All types, by name. */
   public List<ObjectType> sorted() {
     return types.values().stream().sorted(Comparator.comparing(ObjectType::name)).toList();
+  }
+
+  /** The types of durable objects that are not built in. */
+  public Map<String, ClassRevision> ofUsers() {
+    return types.values().stream().filter(type -> type.isReplicated()
+        && !type.model().declaration().getPackageName().equals(BuiltInTypes.class.getPackageName()))
+        .collect(Collectors.toMap(ObjectType::name,
+            type -> type.facts().state() == null ? ClassRevision.NONE : type.facts().state().revision()));
   }
 
   /** The codecs for the facts of those types whose objects a journal can keep. */

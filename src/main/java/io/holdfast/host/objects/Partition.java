@@ -21,6 +21,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -44,6 +46,7 @@ public final class Partition implements Replica {
   private final PartitionLayout firstLayout;
   private volatile ReplayedState replayed; // null while its objects run
   private volatile PartitionLayout layout; // while they do: the latest that the log was given
+  private volatile Set<String> dormantTypes = Set.of(); // when they began to run
 
   /** @param firstLayout undivided for partition 0, whose log has the layout */
   Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices services,
@@ -120,10 +123,22 @@ public final class Partition implements Replica {
     objects.accounts().lead(index);
     sessions.serve(state.sessions());
     state.latest().values().forEach(object -> objects.restore(object, index));
+    dormantTypes = state.latest().values().stream().filter(RestoredObject.Dormant.class::isInstance)
+        .map(object -> object.made().type()).collect(Collectors.toSet());
     actors.own(index, services, state.actors());
     objects.serve();
     sessions.restoring(objects.wakeAll());
     events.elected(services.time().nowMs() - beganMs);
+  }
+
+  /** Whether the classes of this host cannot run all its actors. */
+  public boolean hasUnavailableActors() {
+    return actors.tableOf(index).filter(table -> !table.problems().isEmpty()).isPresent();
+  }
+
+  /** The same of the other objects of a type. */
+  public boolean hasUnavailable(String type) {
+    return dormantTypes.contains(type) || services.unfit().sentences().containsKey(type);
   }
 
   private ReplicatedLog log() {

@@ -47,6 +47,10 @@ public final class Partitions {
     add(0, PartitionLayout.UNDIVIDED, services.journal(), sessions);
   }
 
+  public KnownTypes types() {
+    return host.types();
+  }
+
   public Partition first() {
     return copies.get(0);
   }

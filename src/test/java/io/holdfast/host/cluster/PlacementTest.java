@@ -31,7 +31,7 @@ class PlacementTest {
 
   private List<String> join(int hosts) {
     List<String> ids = IntStream.range(sites.size(), sites.size() + hosts).mapToObj(number -> "host" + number).toList();
-    ids.forEach(id -> sites.put(id, new Site(id, State.READY, false)));
+    ids.forEach(id -> sites.put(id, new Site(id, State.READY, false, false)));
     return ids;
   }
 
@@ -52,7 +52,7 @@ class PlacementTest {
   }
 
   private void lose(String host, State state) {
-    sites.put(host, new Site(host, state, false));
+    sites.put(host, new Site(host, state, false, false));
     groups.replaceAll(group -> group(group.partition(), isThere(group.leader()) ? group.leader()
         : group.voters().stream().filter(this::isThere).findFirst().orElseThrow(), group.voters()));
   }
@@ -120,8 +120,27 @@ class PlacementTest {
       settle();
       assertEven(2);
       String leaving = "host" + random.nextInt(sites.size());
-      sites.put(leaving, new Site(leaving, State.READY, true));
+      sites.put(leaving, new Site(leaving, State.READY, true, false));
       settle();
+      assertEven(2);
+    }
+  }
+
+  @Test
+  void anEmptyHostTakesThePlaceOfOneThatIsAwayAndARestartMovesNothing() {
+    for (int round = 0; round < 100; round++) {
+      sites.clear();
+      groups.clear();
+      int hosts = 3 + random.nextInt(6);
+      begin(hosts + random.nextInt(30), hosts);
+      settle();
+      String away = "host" + random.nextInt(hosts);
+      long had = groups.stream().filter(group -> group.isAt(away)).count();
+      lose(away, State.AWAY);
+      assertThat(settle()).isZero();
+      String empty = join(1).get(0);
+      assertThat(new Placement(COPIES, List.copyOf(sites.values()), groups).comingTo(empty)).hasSize((int) had);
+      assertThat(settle()).isEqualTo(had);
       assertEven(2);
     }
   }
@@ -130,9 +149,7 @@ class PlacementTest {
   void aHostThatIsAwayKeepsItsCopiesUntilItIsLostAndAnotherCanTakeThem() {
     begin(12, 3);
     lose("host1", State.AWAY);
-    join(1);
     assertThat(settle()).isZero();
-    sites.remove("host3");
     lose("host1", State.LOST);
     assertThat(settle()).isZero();
     assertThat(groups).allMatch(group -> group.isAt("host1"));

@@ -1,0 +1,140 @@
+package io.holdfast.host.cluster;
+
+import io.holdfast.host.objects.Partition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the classes of the hosts that may lead. A host that came with less than the others is not ready, so a bad
+ * deployment stops at its first host. One that a rolling update has not reached yet stays ready. Thread-safe.
+ */
+final class ClassCheck {
+  private static final Logger logger = LoggerFactory.getLogger(ClassCheck.class);
+  /** A program may deploy its actors a moment after its host has started. */
+  private static final int LOOKS_TO_WARN = 6;
+  private static final int MOST_NAMED = 3;
+
+  private final Peers peers;
+  private final ClusterDirectory.Parts local;
+  private final Set<String> missed = new TreeSet<>();
+  private volatile HostClasses own;
+  private Set<String> earlier; // the nodes that were there when this one had started; null until then
+  private boolean isHeld;
+  private int looksBehind;
+
+  ClassCheck(Peers peers, ClusterDirectory.Parts local) {
+    this.peers = peers;
+    this.local = local;
+    read();
+  }
+
+  /** The classes of this host may have changed. */
+  synchronized void read() {
+    own = new HostClasses(local.actors().classes().deployed(), local.partitions().types().ofUsers(),
+        List.copyOf(missed));
+  }
+
+  HostClasses own() {
+    return own;
+  }
+
+  synchronized void started() {
+    earlier = Set.copyOf(peers.others());
+  }
+
+  synchronized void look() {
+    missed.removeIf(type -> hosts().noneMatch(other -> own.objectsBehind(other.classes()).contains(type)));
+    read();
+    Optional<String> held = whyNotReady();
+    Optional<String> behind = lack(peers.self());
+    looksBehind = behind.isPresent() ? looksBehind + 1 : 0;
+    if (looksBehind == LOOKS_TO_WARN) {
+      logger.warn(held.map(why -> "this host is not ready: " + why)
+          .orElse("this host " + behind.get() + ". It takes no further leads until it has the same classes"));
+    }
+  }
+
+  // ---------------------------------------------------------------- who lacks what
+
+  private Stream<Peer> hosts() {
+    return Stream.concat(Stream.of(peers.self()), peers.all().values().stream()).filter(Peer::mayLead);
+  }
+
+  /** Empty if that host can run all that the others can. */
+  private Optional<String> lack(Peer host) {
+    return lackOfActors(host).or(() -> Optional.of(host.classes().missed()).filter(types -> !types.isEmpty())
+        .map(types -> "has no class, or an older one, for the objects " + some(types)));
+  }
+
+  private Optional<String> lackOfActors(Peer host) {
+    HostClasses its = host.classes();
+    return hosts().filter(other -> host.mayLead() && !its.actorsBehind(other.classes()).isEmpty()).findFirst()
+        .map(other -> {
+          Map<Boolean, List<String>> types = its.actorsBehind(other.classes()).stream()
+              .collect(Collectors.partitioningBy(its.actors()::containsKey));
+          return types.get(false).isEmpty()
+              ? "has an older class than host " + other.address() + " for the actors " + some(types.get(true))
+              : "has no class for the actors " + some(types.get(false)) + ", which host " + other.address() + " has";
+        });
+  }
+
+  private static String some(List<String> types) {
+    return "of the " + (types.size() == 1 ? "type " : "types ")
+        + types.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+        + (types.size() > MOST_NAMED ? " and " + (types.size() - MOST_NAMED) + " more" : "");
+  }
+
+  /** Empty unless this host has come with less than the others. */
+  synchronized Optional<String> whyNotReady() {
+    Optional<String> lack = lackOfActors(peers.self());
+    isHeld = lack.isPresent() && (isHeld || earlier != null && peers.those(other -> other.mayLead()
+        && !own.actorsBehind(other.classes()).isEmpty()).stream().anyMatch(earlier::contains));
+    return lack.filter(what -> isHeld).map(what -> "it " + what + "; deploy the same classes on every host. If you "
+        + "remove or roll back a class on purpose, go on with the next host: this one has its copies");
+  }
+
+  /** For the status of the cluster; empty if all hosts have the same classes. */
+  Optional<String> summary() {
+    String all = hosts().flatMap(host -> lack(host).map(what -> "Host " + host.address() + " " + what + ".").stream())
+        .sorted().limit(MOST_NAMED).collect(Collectors.joining(" "));
+    return all.isEmpty() ? Optional.empty() : Optional.of(all + " Deploy the same classes on every host.");
+  }
+
+  /** The ids of the hosts that should get no lead, because another one can run more. */
+  static Set<String> outdone(List<Peer> hosts) {
+    List<HostClasses> kinds = hosts.stream().map(Peer::classes).distinct().toList();
+    return hosts.stream().filter(host -> !host.classes().missed().isEmpty()
+        || kinds.stream().anyMatch(host.classes()::isOutdoneBy)).map(Peer::voter).collect(Collectors.toSet());
+  }
+
+  // ---------------------------------------------------------------- who leads
+
+  /**
+   * Whether that host should lead the partition instead of this one. An older class alone is no reason while it can
+   * take all states: else the first host of a rolling update would get all work, and leave no way back.
+   */
+  synchronized boolean shouldLead(Peer other, Partition partition) {
+    HostClasses its = other.classes();
+    if (own.isOutdoneBy(its)) {
+      return !own.actors().keySet().containsAll(its.actors().keySet()) || whyNotReady().isPresent()
+          || partition.hasUnavailableActors();
+    }
+    List<String> types = its.actorsBehind(own).isEmpty() && its.objectsBehind(own).isEmpty() // or they would take turns
+        ? own.objectsBehind(its).stream().filter(partition::hasUnavailable).toList() : List.of();
+    missed.addAll(types);
+    return !types.isEmpty();
+  }
+
+  /** Why that host would give the lead back at once; empty if it would not. */
+  Optional<String> whyNotLead(Peer other) {
+    return other.classes().isOutdoneBy(own) && !other.classes().actors().keySet().containsAll(own.actors().keySet())
+        ? lackOfActors(other) : Optional.empty();
+  }
+}
