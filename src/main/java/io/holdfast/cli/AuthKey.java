@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.journal.BadJournal;
 import io.holdfast.value.Keys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,13 +42,16 @@ record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
       String key = HexFormat.of().formatHex(random);
       try (var channel = PrivateFiles.create(made)) {
         channel.write(StandardCharsets.US_ASCII.encode(key + "\n"));
+        channel.force(true);
       }
       return new AuthKey(key.getBytes(StandardCharsets.US_ASCII), made.toString(), true);
     } catch (FileAlreadyExistsException e) {
       return ofFile(made, "--data");
     } catch (IOException e) {
+      made.toFile().delete(); // an empty key would stop each later start
       throw new UsageException("--data: cannot write the key file '" + made + "' (" + reason(e)
-          + "); give a directory that this user can write, or --authkey-file FILE");
+          + "); give a directory that this user can write, or --authkey-file FILE")
+          .mayPassIf(!BadJournal.isWrongPlace(e));
     }
   }
 

@@ -84,7 +84,8 @@ final class ClusterSettings {
     try {
       return ClusterPorts.LOG.choose(options, warnings::add);
     } catch (PortTaken taken) {
-      throw new UsageException(settings.source(Setting.CLUSTER_LOG_PORT) + ": " + taken.getMessage());
+      throw new UsageException(settings.source(Setting.CLUSTER_LOG_PORT) + ": " + taken.getMessage())
+          .mayPassIf(taken.mayPass());
     }
   }
 

@@ -109,7 +109,7 @@ public final class HoldfastCommand {
   private static int failed(Terminal terminal, Throwable failure) {
     if (failure instanceof UsageException usage) {
       usage.lines().forEach(line -> terminal.say(oneLine(line)));
-      return ExitCode.USAGE;
+      return usage.exitCode();
     } else if (failure instanceof NoConnection) {
       terminal.say(oneLine(failure.getMessage()));
       return ExitCode.NO_CONNECTION;

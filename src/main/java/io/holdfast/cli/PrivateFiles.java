@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.journal.BadJournal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class PrivateFiles {
       }
     } catch (IOException e) {
       throw UsageException.unusable(source, directory, AuthKey.reason(e)
-          + "; give a directory that this user can write");
+          + "; give a directory that this user can write").mayPassIf(!BadJournal.isWrongPlace(e));
     }
     return directory.toAbsolutePath();
   }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "  --declare 'AioQueue()=queue'       a new queue on each call",
       "",
       "Options override the environment, which overrides --config FILE. docs/settings.md lists all settings.",
-      "Exit codes: 0 stopped by SIGTERM or Ctrl-C; 1 failed; 2 bad usage or configuration."
+      "Exit codes: 0 stopped by SIGTERM or Ctrl-C; 1 failed, and another start may succeed; 2 a setting is wrong."
     })
 final class ServeCommand implements CliCommand {
   @Option(names = "--config", paramLabel = "FILE",

@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,9 @@ final class Server {
   private static final long TELL_AFTER_MS = 2_000;
   /** How often a host that waits for its cluster may say so. */
   private static final long TELL_EVERY_MS = 5_000;
+  private static final long LOOK_FOR_CLASSES_MS = 200;
+
+  private static final String WRONG_ADDRESS = ".*(cannot assign|can't assign|permission denied).*";
 
   /** More removed objects are only counted. */
   private static final int MOST_NAMED = 10;
@@ -73,6 +77,7 @@ final class Server {
   private volatile Settings settings;
   private final List<NamePattern> fresh;
   private final Terminal terminal;
+  private final Systemd systemd;
   private final List<ObjectType> types;
   private volatile Map<Declaration, Optional<ObjectType>> declared;
   private final Actors actors;
@@ -94,6 +99,7 @@ final class Server {
   private Bridge bridge;
   private PythonEntrance python;
   private HttpEntrance http;
+  private long bytesTold; // belongs to the thread that tells the progress of a host that is alone
   private volatile boolean listening; // all listeners are open, and the declared objects are there
 
   /** Checks as much as possible before anything starts. */
@@ -101,6 +107,7 @@ final class Server {
     this.settings = settings;
     this.fresh = fresh;
     this.terminal = terminal;
+    systemd = new Systemd(terminal, System::nanoTime);
     bridgeAt = settings.listening(Setting.BRIDGE);
     pythonAt = settings.listening(Setting.PYTHON);
     httpAt = settings.listening(Setting.HTTP);
@@ -135,8 +142,12 @@ final class Server {
       return cluster.isEmpty() ? DiskJournal.open(options, surroundings) : ClusterJournal.open(options, surroundings,
           cluster.get().options().getHost(), cluster.get().logPort(), cluster.get().options().getIdentity());
     } catch (BadJournal bad) {
-      throw new UsageException(settings.source(Setting.DATA) + ": " + bad.getMessage());
+      throw problem(bad);
     }
+  }
+
+  private UsageException problem(BadJournal bad) {
+    return new UsageException(settings.source(Setting.DATA) + ": " + bad.getMessage()).mayPassIf(!bad.isOfSettings());
   }
 
   private static void inOneBurst(Runnable answers) {
@@ -150,8 +161,13 @@ final class Server {
 
   private void tell(ReplayProgress progress) {
     if (progress.elapsedMs() >= TELL_AFTER_MS && progress.objects() > 0) {
-      terminal.say("reading the journal: " + progress.objects() + " objects, " + progress.facts() + " facts"
-          + ReadingProgress.left(progress.secondsLeft()));
+      String line = "reading the journal: " + progress.objects() + " objects, " + progress.facts() + " facts"
+          + ReadingProgress.left(progress.secondsLeft());
+      terminal.say(line);
+      if (progress.bytesRead() > bytesTold) {
+        bytesTold = progress.bytesRead();
+        systemd.tellProgress(line);
+      }
     }
   }
 
@@ -173,7 +189,7 @@ final class Server {
       server.reload.complete(new SettingsReload(settings, again, terminal, server.vertx, server::use));
       StopSignal.onHangUp(server.reload.future().result()::run);
       server.listening = true;
-      server.announce();
+      server.announceWithClasses(stopRequested.future());
       server.cluster.ifPresent(ready -> Cluster.joinEventBus(server.vertx)); // earlier, it would slow the start
       return stopRequested.future().compose(requested -> server.stop())
           .onFailure(problem -> LoggerFactory.getLogger(Server.class).warn("the stop was not clean", problem))
@@ -192,8 +208,7 @@ final class Server {
         .compose(deployed -> {
           Promise<Host> begun = Promise.promise();
           Future<Host> starting = Host.start(vertx, hostOptions(), begun::complete)
-              .recover(failure -> Future.failedFuture(failure instanceof BadJournal
-                  ? new UsageException(settings.source(Setting.DATA) + ": " + failure.getMessage()) : failure))
+              .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad ? problem(bad) : failure))
               .onFailure(begun::tryFail);
           cluster.ifPresent(joined -> vertx.setTimer(TELL_AFTER_MS, timer -> tellAwaited(joined, starting, "")));
           return begun.future().compose(this::openHttp).compose(open -> starting);
@@ -225,9 +240,11 @@ final class Server {
   /** Says what the host waits for, until it has started. @param before what was said last */
   private void tellAwaited(ClusterSettings joined, Future<Host> starting, String before) {
     if (!starting.isComplete()) {
-      String now = Host.of(vertx).flatMap(Host::clusterStatus).map(joined::awaited).orElse(before);
+      Optional<String> progress = Host.of(vertx).flatMap(Host::progress);
+      String now = progress.or(() -> Host.of(vertx).flatMap(Host::clusterStatus).map(joined::awaited)).orElse(before);
       if (!now.equals(before)) {
         terminal.say(now);
+        progress.ifPresent(status -> vertx.executeBlocking(Executors.callable(() -> systemd.tellProgress(status))));
       }
       vertx.setTimer(TELL_EVERY_MS, timer -> tellAwaited(joined, starting, now));
     }
@@ -247,13 +264,15 @@ final class Server {
     Future<Vertx> joining = Cluster.start(cluster.get().options(), options).onSuccess(joined -> cluster.get().warn());
     return joining.recover(failure -> Future.failedFuture(
         failure instanceof HoldfastException.Denied ? failure // by a cluster with another secret, name or key
-            : failure instanceof PortTaken
+            : failure instanceof PortTaken taken
             ? new UsageException(settings.source(Setting.CLUSTER_EVENT_BUS_PORT) + ": " + failure.getMessage())
+                .mayPassIf(taken.mayPass())
             : failure instanceof IllegalArgumentException // the file of Hazelcast
             ? new UsageException(settings.source(Setting.CLUSTER_CONFIG) + ": " + failure.getMessage())
             : UsageException.unusable(settings.source(Setting.CLUSTER), settings.text(Setting.CLUSTER),
             "cannot join the cluster (" + failure.getMessage()
-                + "); give an address of this machine and a free port, and check that the other hosts answer")));
+                + "); give an address of this machine and a free port, and check that the other hosts answer")
+                .mayPassIf(true)));
   }
 
   private HostOptions hostOptions() {
@@ -316,7 +335,9 @@ final class Server {
         .flatMap(ClusterStatus::partitioning).orElseThrow().partitions().get(partition).runs(), create))
         .recover(failure -> Future.failedFuture(failure instanceof HoldfastException.Failed thrown
             ? declaration.refused("its constructor failed: " + thrown.type() + ": " + thrown.getMessage())
-            : failure instanceof HoldfastException refused ? declaration.refused(refused.getMessage()) : failure));
+            : failure instanceof HoldfastException refused ? declaration.refused(refused.getMessage()).mayPassIf(
+                refused instanceof HoldfastException.Unavailable || refused instanceof HoldfastException.Unknown)
+            : failure));
   }
 
   /** What was changed in place stays. Whoever reads the declaration would not expect that. */
@@ -396,7 +417,7 @@ final class Server {
     return cluster.isPresent() || !isWanted || bridge != null || python != null || http != null
         ? Future.succeededFuture()
         : Future.failedFuture(new UsageException("nobody could reach this host, because all its default addresses are "
-            + "in use; does another host run? give this one --bridge HOST:PORT"));
+            + "in use; does another host run? give this one --bridge HOST:PORT").mayPassIf(true));
   }
 
   /** Java and the native transport report it differently. */
@@ -407,7 +428,8 @@ final class Server {
 
   private UsageException notListening(Setting setting, Endpoint at, Throwable failure) {
     return UsageException.unusable(settings.source(setting), at, reason(failure)
-        + "; give an address of this machine and a free port, or port 0 for any free port");
+        + "; give an address of this machine and a free port, or port 0 for any free port")
+        .mayPassIf(!(failure instanceof UnknownHostException) && !reason(failure).matches(WRONG_ADDRESS));
   }
 
   private static String reason(Throwable failure) {
@@ -448,6 +470,15 @@ final class Server {
     return terminal.resolve(settings.text(setting)).toString();
   }
 
+  /** Whoever restarts the hosts in turn waits for this, so a deployment without the classes gets no further. */
+  private void announceWithClasses(Future<Void> stopRequested) {
+    if (host.missingClasses().isEmpty()) {
+      announce();
+    } else if (!stopRequested.isComplete()) {
+      vertx.setTimer(LOOK_FOR_CLASSES_MS, timer -> announceWithClasses(stopRequested));
+    }
+  }
+
   private void announce() {
     if (key.made()) {
       terminal.say("generated the key for clients: " + key.origin());
@@ -462,7 +493,7 @@ final class Server {
     cluster.ifPresent(joined -> ready.put("cluster", new JsonObject()
         .put("members", host.clusterSize().get("members")).put("voters", host.clusterSize().get("voters"))));
     terminal.out().println("READY " + ready.encode());
-    Systemd.tellReady(terminal);
+    systemd.tellReady();
     if (http != null && terminal.interactive()) {
       terminal.say("look at " + page() + "/#once=" + http.newLink() + " (signs in once, within 10 minutes)");
     }

@@ -7,6 +7,7 @@ final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final transient List<String> lines;
+  private int exitCode = ExitCode.USAGE;
 
   UsageException(String message) {
     this(List.of(message));
@@ -20,6 +21,19 @@ final class UsageException extends RuntimeException {
   /** Several errors, each with a line of its own. */
   static UsageException all(List<UsageException> problems) {
     return new UsageException(problems.stream().flatMap(problem -> problem.lines.stream()).distinct().toList());
+  }
+
+  /**
+   * The setting may be right, and the cause may pass, as a full disk or a taken port does. A service manager tries
+   * again unless the exit code says that a setting is wrong.
+   */
+  UsageException mayPassIf(boolean mayPass) {
+    exitCode = mayPass ? ExitCode.FAILED : ExitCode.USAGE;
+    return this;
+  }
+
+  int exitCode() {
+    return exitCode;
   }
 
   /** The message of each error. */

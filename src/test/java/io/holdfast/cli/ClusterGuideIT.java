@@ -114,7 +114,7 @@ class ClusterGuideIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         HoldfastProcess host = oneOfThree("--http", "127.0.0.1:" + taken.getLocalPort())) {
       Ended ended = host.ended();
-      assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.USAGE);
+      assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
       assertThat(ended.out()).isEmpty();
       assertThat(ended.onlyError()).contains("--http", "127.0.0.1:" + taken.getLocalPort(), "a free port");
     }

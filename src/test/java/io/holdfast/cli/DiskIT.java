@@ -222,12 +222,31 @@ class DiskIT {
   }
 
   @Test
+  void aStartOnAFullDiskCanBeRepeatedWhenThereIsRoom() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES)) {
+      String[] serve = {"serve", "--bridge", "127.0.0.1:0", "--data", "disk/data", "--declare", "jobs=queue"};
+      Path ballast = disk.path().resolve("ballast");
+      for (int free : new int[] {0, 4096, 1 << 20}) { // for nothing, for the key, and for all but a new object
+        Files.deleteIfExists(ballast);
+        Files.write(ballast, new byte[(int) disk.path().toFile().getUsableSpace() - free]);
+        HoldfastProcess.Ended ended = HoldfastProcess.start(directory, Map.of(), serve).ended();
+        assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
+        assertThat(ended.err()).last().asString().containsAnyOf("No space", "is full");
+      }
+      Files.delete(ballast);
+      try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), serve)) {
+        assertThat(host.awaitBridge()).isNotNull();
+      }
+    }
+  }
+
+  @Test
   void aSecondHostOnOneDirectoryIsToldWhoHasIt() throws Exception {
     Path data = directory.resolve("data");
     try (HoldfastProcess host = serve(data)) {
       host.awaitBridge();
       HoldfastProcess.Ended second = serve(data).ended();
-      assertThat(second.code()).isEqualTo(2);
+      assertThat(second.code()).isEqualTo(ExitCode.FAILED);
       assertThat(second.onlyError()).contains("in use by process").contains("another data directory");
     }
   }
@@ -252,7 +271,7 @@ class DiskIT {
     bytes[600] ^= 1;
     Files.write(log, bytes);
     HoldfastProcess.Ended ended = serve(data).ended();
-    assertThat(ended.code()).as(ended.toString()).isEqualTo(2);
+    assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.FAILED);
     assertThat(ended.onlyError()).contains(log.getFileName().toString()).contains("byte")
         .contains("holdfast journal check").contains("holdfast journal recover");
     assertThat(Files.readAllBytes(log)).isEqualTo(bytes);

@@ -167,7 +167,7 @@ class ServeIT {
     try (AutoCloseable bridge = occupied(7870); AutoCloseable python = occupied(7871);
         AutoCloseable http = occupied(7872)) {
       Ended ended = HoldfastProcess.startCommand(directory, Map.of(), serve).ended();
-      assertThat(ended.code()).as("%s", ended).isEqualTo(2);
+      assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
       assertThat(ended.err()).last().asString().contains("nobody could reach this host").contains("--bridge HOST:PORT");
     }
   }
@@ -414,14 +414,14 @@ class ServeIT {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0")) {
       String bridge = host.awaitBridge();
       Ended second = serve("--bridge", bridge, "--data", "elsewhere").ended();
-      assertThat(second.code()).as("%s", second).isEqualTo(2);
+      assertThat(second.code()).as("%s", second).isEqualTo(ExitCode.FAILED);
       assertThat(second.out()).isEmpty();
       assertThat(second.onlyError()).contains("--bridge").contains(bridge).contains("free port");
       Ended third = serve("--bridge", "off", "--python", bridge, "--data", "elsewhere").ended();
-      assertThat(third.code()).as("%s", third).isEqualTo(2);
+      assertThat(third.code()).as("%s", third).isEqualTo(ExitCode.FAILED);
       assertThat(third.onlyError()).contains("--python").contains(bridge).contains("free port");
       Ended fourth = serve("--bridge", "off", "--http", bridge, "--data", "elsewhere").ended();
-      assertThat(fourth.code()).as("%s", fourth).isEqualTo(2);
+      assertThat(fourth.code()).as("%s", fourth).isEqualTo(ExitCode.FAILED);
       assertThat(fourth.onlyError()).contains("--http").contains(bridge).contains("free port");
     }
   }

@@ -85,9 +85,12 @@ class UsageTest {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     Files.writeString(directory.resolve("key"), "a key that all clients have");
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Ended ended = run("serve", "--cluster", "127.0.0.1:7880", "--cluster-secret-file", "secret", "--authkey-file",
+          "key", "--cluster-log-port", String.valueOf(other.getLocalPort()));
+      assertThat(ended.onlyError()).contains("--cluster-log-port", "in use", "give it a free port");
+      assertThat(ended.code()).as("systemd tries again").isEqualTo(ExitCode.FAILED);
       assertThat(refused("serve", "--cluster", "127.0.0.1:7880", "--cluster-secret-file", "secret", "--authkey-file",
-          "key", "--cluster-log-port", String.valueOf(other.getLocalPort())))
-          .contains("--cluster-log-port", "in use", "give it a free port");
+          "key", "--cluster-log-port", "7880", "--data", "other")).contains("needs it for something else");
     }
   }
 

@@ -28,8 +28,16 @@ public enum ClusterPorts {
   public static final class PortTaken extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    private PortTaken(String message) {
+    private final boolean mayPass;
+
+    private PortTaken(String message, boolean mayPass) {
       super(message);
+      this.mayPass = mayPass;
+    }
+
+    /** False if the settings themselves rule the port out. */
+    public boolean mayPass() {
+      return mayPass;
     }
   }
 
@@ -56,13 +64,15 @@ public enum ClusterPorts {
    */
   public int choose(ClusterOptions options, Consumer<String> warning) {
     int port = given(options).orElse(beside(options.getPort()));
-    Optional<String> obstacle = port == 0 ? Optional.empty() : obstacle(options, port);
+    Optional<String> obstacle = port == 0 ? Optional.empty()
+        : conflict(options, port).or(() -> obstacle(options, port));
     if (obstacle.isEmpty()) {
       return port;
     }
     String problem = listener + " cannot listen at port " + port + " of " + options.getHost() + ": " + obstacle.get();
     if (given(options).isPresent()) {
-      throw new PortTaken(problem + "; give it a free port, or 0 for any free port");
+      throw new PortTaken(problem + "; give it a free port, or 0 for any free port",
+          conflict(options, port).isEmpty());
     }
     warning.accept(problem + "; it takes any free port, so set " + setting + " if there is a firewall");
     return 0;
@@ -93,7 +103,7 @@ public enum ClusterPorts {
     return this == LOG ? options.getLogPort() : options.getEventBusPort();
   }
 
-  private Optional<String> obstacle(ClusterOptions options, int port) {
+  private Optional<String> conflict(ClusterOptions options, int port) {
     if (port > HIGHEST) {
       return Optional.of("the highest port is " + HIGHEST);
     } else if (port == options.getPort() || options.getReservedPorts().contains(port)
@@ -102,6 +112,10 @@ public enum ClusterPorts {
     } else if (options.getSeeds().stream().anyMatch(seed -> isAt(seed, options.getHost(), port))) {
       return Optional.of("another host of the cluster has that address");
     }
+    return Optional.empty();
+  }
+
+  private static Optional<String> obstacle(ClusterOptions options, int port) {
     try (ServerSocket trial = new ServerSocket()) {
       trial.bind(new InetSocketAddress(options.getHost(), port));
       return Optional.empty();

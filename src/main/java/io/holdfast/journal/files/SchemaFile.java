@@ -92,7 +92,7 @@ public final class SchemaFile {
         + "classes; "
         + "to change to the new ones, 'holdfast journal export' with the old and 'import' into an empty host";
     if (now == null) {
-      throw new BadJournal(where + "is gone" + next);
+      throw BadJournal.ofSettings(where + "is gone" + next);
     }
     compare(where, next, before, now);
   }
@@ -102,18 +102,18 @@ public final class SchemaFile {
     String where = "the type '" + type + "' has changed: its state ";
     String source = ". " + path + " describes what the journal contains. ";
     if (now == null) {
-      throw new BadJournal(where + "is gone" + source + "Start the class that wrote it");
+      throw BadJournal.ofSettings(where + "is gone" + source + "Start the class that wrote it");
     }
     long versionBefore = version(path, type, before);
     if (state.version() < versionBefore) {
-      throw new BadJournal(where + "has version " + state.version() + ", and " + versionBefore + " was stored" + source
-          + "Start the class that wrote it, or a later version");
+      throw BadJournal.ofSettings(where + "has version " + state.version() + ", and " + versionBefore + " was stored"
+          + source + "Start the class that wrote it, or a later version");
     } else if (state.version() == versionBefore) {
       compare(where, source + "Restore it, or mark " + state.type().getName() + " @StateVersion("
           + (state.version() + 1) + ") and convert the stored state in its upgrade()", before, now);
     } else if (!state.upgrades()) {
-      throw new BadJournal(where + "has version " + state.version() + ", and " + versionBefore + " was stored" + source
-          + "Convert it in " + state.type().getName() + ".upgrade(long version, Map<String, Object> parts)");
+      throw BadJournal.ofSettings(where + "has version " + state.version() + ", and " + versionBefore + " was stored"
+          + source + "Convert it in " + state.type().getName() + ".upgrade(long version, Map<String, Object> parts)");
     }
   }
 
@@ -133,15 +133,16 @@ public final class SchemaFile {
         return;
       }
       if (kindNow == null) {
-        throw new BadJournal(where + "no longer has '" + component + "' (" + kind + ")" + next);
+        throw BadJournal.ofSettings(where + "no longer has '" + component + "' (" + kind + ")" + next);
       } else if (!reads(kindNow, kind)) {
-        throw new BadJournal(where + "declares '" + component + "' as " + kindNow + ", but it was " + kind + next);
+        throw BadJournal.ofSettings(where + "declares '" + component + "' as " + kindNow + ", but it was " + kind
+            + next);
       }
     });
     now.forEach((component, kind) -> {
       if (!before.containsKey(component) && !component.equals(FactCodec.SINCE) && !kind.endsWith(OR_NULL)) {
-        throw new BadJournal(where + "has a new component '" + component + "' (" + kind + ") that may not be null; "
-            + "make it an Optional" + next);
+        throw BadJournal.ofSettings(where + "has a new component '" + component + "' (" + kind + ") that may not be "
+            + "null; make it an Optional" + next);
       }
     });
   }

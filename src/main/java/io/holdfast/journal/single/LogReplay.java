@@ -91,7 +91,7 @@ public final class LogReplay extends BaseStateMachine {
   /** A log that was the last of a cluster has kept the name of its voter. */
   private static String self(List<String> voters, String founder) {
     if (voters.size() > 1) {
-      throw new BadJournal("the journal belongs to a cluster with the hosts " + String.join(", ", voters)
+      throw BadJournal.ofSettings("the journal belongs to a cluster with the hosts " + String.join(", ", voters)
           + "; start it with --cluster, or first take the others out with 'holdfast cluster remove'");
     }
     return voters.isEmpty() ? founder : voters.get(0);
