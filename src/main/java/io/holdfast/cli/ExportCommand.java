@@ -4,6 +4,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.backup.JournalExport;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
+import io.holdfast.journal.tools.BestCopies;
 import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
@@ -16,6 +17,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "export", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {"Write a backup of all objects to a new file with mode 0600, one JSON object per line.",
         "If a host uses the data directory, or with --at, the backup comes from the running host.",
+        "To rescue a cluster that has lost its quorum for good, stop its hosts, and repeat --data for each of them.",
         "The file contains session secrets: protect it like the key, or use --without-sessions."})
 final class ExportCommand extends JournalCommand.OfTypes {
   @Spec
@@ -48,6 +51,10 @@ final class ExportCommand extends JournalCommand.OfTypes {
   @Option(names = "--without", paramLabel = "NAME", description = "Leave out this object; repeatable.")
   private List<String> without = List.of();
 
+  @Option(names = "--without-partition", paramLabel = "N", split = ",",
+      description = "Leave out these partitions and all their objects, because no copy of them is left.")
+  private List<Integer> withoutPartitions = List.of();
+
   @Override
   public Future<Integer> run(Terminal terminal) {
     if (!file.equals("-") && Files.exists(terminal.resolve(file))) {
@@ -59,6 +66,9 @@ final class ExportCommand extends JournalCommand.OfTypes {
 
   @Override
   Future<Integer> whileInUse(Terminal terminal, JournalInUse running) {
+    if (data.size() > 1) {
+      throw new UsageException(running.getMessage() + ". To export several directories, stop all their hosts");
+    }
     Future<Integer> exported;
     try {
       exported = runningHost(terminal, false);
@@ -71,11 +81,15 @@ final class ExportCommand extends JournalCommand.OfTypes {
 
   @Override
   int work(Terminal terminal) throws IOException {
-    try (StoppedJournal journal = open(terminal)) {
-      export(terminal, journal);
-      if (journal.partitions().size() > 1 && journal.voters().size() > 1) {
-        terminal.say("note: this host's copies of the partitions are of one moment only if no calls ran when it "
-            + "stopped; a backup of the running cluster (--at HOST:PORT) always is");
+    List<StoppedJournal> hosts = new ArrayList<>();
+    try {
+      for (Path ofHost : data.stream().map(terminal::resolve).map(Path::normalize).distinct().toList()) {
+        hosts.add(StoppedJournal.openToRead(journalIn(ofHost)));
+      }
+      export(terminal, new BestCopies(hosts, new HashSet<>(withoutPartitions)));
+    } finally {
+      for (StoppedJournal host : hosts) {
+        host.close();
       }
     }
     return ExitCode.OK;
@@ -83,7 +97,10 @@ final class ExportCommand extends JournalCommand.OfTypes {
 
   /** @param remote whether the user has given the address; otherwise the host must be that of the data directory */
   private Future<Integer> runningHost(Terminal terminal, boolean remote) {
-    return client.ofHostIn(data).converse(terminal, objects -> {
+    if (data.size() > 1) {
+      throw new UsageException("--at: give either a running host, or the directories of stopped ones with --data");
+    }
+    return client.ofHostIn(data.get(0)).converse(terminal, objects -> {
       CompletableFuture<Integer> done = new CompletableFuture<>();
       Thread thread = new Thread(() -> {
         try {
@@ -112,7 +129,7 @@ final class ExportCommand extends JournalCommand.OfTypes {
           throw new UsageException("the host at " + client.at() + " does not use " + directory(terminal)
               + "; give the address of the one that does, with --at HOST:PORT");
         }
-        export(terminal, journal);
+        export(terminal, new BestCopies(List.of(journal), new HashSet<>(withoutPartitions)));
       }
     } finally {
       PrivateFiles.deleteAll(copy);
@@ -124,14 +141,15 @@ final class ExportCommand extends JournalCommand.OfTypes {
     return file.equals("-") ? Path.of(System.getProperty("java.io.tmpdir")) : terminal.resolve(file).getParent();
   }
 
-  private void export(Terminal terminal, StoppedJournal journal) throws IOException {
+  private void export(Terminal terminal, BestCopies copies) throws IOException {
     List<ObjectType> types = types(terminal);
-    EndLine end = file.equals("-") ? write(terminal, journal, types, terminal.out())
-        : writeFile(terminal, journal, types);
+    EndLine end = file.equals("-") ? write(terminal, copies, types, terminal.out())
+        : writeFile(terminal, copies, types);
     if (file.equals("-") && terminal.out().checkError()) {
       throw new UsageException("standard output was closed before the export was complete");
     }
-    terminal.say("exported " + JournalCommand.counted(end) + (end.sessions() + end.answers() == 0 ? ""
+    copies.notes().forEach(terminal::say);
+    terminal.say("exported " + JournalCommand.counted(end) + (end.sessions() == 0 ? ""
         : "; protect the file: whoever has it can resume these sessions"));
   }
 
@@ -139,13 +157,13 @@ final class ExportCommand extends JournalCommand.OfTypes {
     return UsageException.unusable("FILE", file, "the file exists; give the name of a new file");
   }
 
-  private EndLine writeFile(Terminal terminal, StoppedJournal journal, List<ObjectType> types)
+  private EndLine writeFile(Terminal terminal, BestCopies copies, List<ObjectType> types)
       throws IOException {
     Path path = terminal.resolve(file);
     try (FileChannel channel = PrivateFiles.create(path)) {
       boolean whole = false;
       try {
-        EndLine end = write(terminal, journal, types, Channels.newOutputStream(channel));
+        EndLine end = write(terminal, copies, types, Channels.newOutputStream(channel));
         channel.force(true);
         whole = true;
         return end;
@@ -159,9 +177,9 @@ final class ExportCommand extends JournalCommand.OfTypes {
     }
   }
 
-  private EndLine write(Terminal terminal, StoppedJournal journal, List<ObjectType> types, OutputStream out)
+  private EndLine write(Terminal terminal, BestCopies copies, List<ObjectType> types, OutputStream out)
       throws IOException {
-    return new JournalExport(journal, types, new ExportWriter(out), !withoutSessions, new HashSet<>(without))
-        .run(JournalCommand.progress(terminal, journal.bytes()), scratch(terminal));
+    return new JournalExport(copies, types, new ExportWriter(out), !withoutSessions, new HashSet<>(without))
+        .run(JournalCommand.progress(terminal, copies.bytes()), scratch(terminal));
   }
 }

@@ -10,6 +10,7 @@ import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.BadExport;
+import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.JournalCheck;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast journal check --data /var/lib/holdfast   verify every byte",
       "  holdfast journal export backup.jsonl              back up the host in this directory, running or not",
       "  holdfast journal import --data new backup.jsonl   restore it into a new data directory",
+      "  holdfast journal export --data a --data b FILE    rescue the data of a cluster that has lost its quorum",
       "  holdfast journal inspect                          list the files in ./data/journal",
       "  holdfast journal inspect --object jobs --json     print every record of one object",
       "  holdfast journal recover --to 4711                cut off a damaged end, keeping a copy",
@@ -73,7 +75,7 @@ final class JournalCommand implements CliCommand {
   abstract static class OfData implements CliCommand {
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "data",
         description = "The data directory of the host (default ./data).")
-    String data;
+    List<String> data; // only an export takes several
 
     @Option(names = "--shard", hidden = true, description = "The log. Version 0.1 could have several.")
     private int shard;
@@ -102,20 +104,28 @@ final class JournalCommand implements CliCommand {
     }
 
     private UsageException unreadable(IOException e) {
-      return UsageException.unusable("--data", data, AuthKey.reason(e) + "; check the disk and its permissions");
+      return UsageException.unusable("--data", String.join(", ", data),
+          AuthKey.reason(e) + "; check the disk and its permissions");
     }
 
     abstract int work(Terminal terminal) throws IOException;
 
     final Path directory(Terminal terminal) {
+      return journalIn(data(terminal));
+    }
+
+    final Path journalIn(Path ofHost) {
       if (shard != 0) { // to cut the only log at an index of another would lose data
         throw UsageException.of("--shard", shard, "a journal has one log now; leave the option out");
       }
-      return data(terminal).resolve("journal");
+      return ofHost.resolve("journal");
     }
 
     final Path data(Terminal terminal) {
-      return terminal.resolve(data);
+      if (data.size() > 1) {
+        throw new UsageException("--data: give one directory; only an export of stopped hosts takes several");
+      }
+      return terminal.resolve(data.get(0));
     }
 
     final StoppedJournal open(Terminal terminal) {
@@ -345,14 +355,21 @@ final class JournalCommand implements CliCommand {
     private String file;
 
     @Option(names = "--partitions", paramLabel = "N", defaultValue = "1", description = "Divide the objects among N "
-        + "partitions (default 1). Start the host with --cluster then, and let the others join it.")
+        + "partitions (default 1). Without --hosts, start the host with --cluster then, and let the others join it.")
     private int partitions;
+
+    @Option(names = "--hosts", paramLabel = "N", description = "Write the data directories of a new cluster of N "
+        + "hosts, each with its share of the copies: DIR/host-1, DIR/host-2 and so on.")
+    private Integer hosts;
 
     @Override
     int work(Terminal terminal) throws IOException {
       if (partitions < 1 || partitions > JournalImport.MOST_PARTITIONS) {
         throw UsageException.of("--partitions", partitions, "use 1 to " + JournalImport.MOST_PARTITIONS
-            + ", because one host has all of them at first");
+            + ", because an import writes all of them at once");
+      } else if (hosts != null && (hosts < 2 || hosts > ClusterDirectories.COPIES * partitions)) {
+        throw UsageException.of("--hosts", hosts, "use 2 to " + ClusterDirectories.COPIES * partitions + ", because "
+            + "each partition (--partitions) has " + ClusterDirectories.COPIES + " copies. More hosts can join later");
       }
       List<ObjectType> types = types(terminal);
       Path path = terminal.resolve(file);
@@ -360,27 +377,37 @@ final class JournalCommand implements CliCommand {
         throw UsageException.unusable("FILE", file, "no such file, or it cannot be read; give an exported file");
       }
       PrivateFiles.directory(data(terminal), "--data");
-      try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path)) {
-        EndLine end = partitions == 1 ? new JournalImport(types, new ExportReader(in)).run(directory(terminal))
-            : divide(terminal, types, in, !file.equals("-") && Files.isRegularFile(path) ? path : null);
-        terminal.say("imported " + counted(end) + " into " + directory(terminal) + (partitions == 1 ? ""
-            : ", in " + partitions + " partitions; start this host with --cluster, then the others"));
+      try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path);
+          ClusterDirectories cluster = hosts == null ? null : new ClusterDirectories(data(terminal), hosts)) {
+        Path into = cluster == null ? directory(terminal) : cluster.whole();
+        EndLine end = partitions == 1 ? new JournalImport(types, new ExportReader(in)).run(into)
+            : divide(terminal, types, in, into, cluster == null ? null : cluster.id());
+        if (cluster == null) {
+          terminal.say("imported " + counted(end) + " into " + into + (partitions == 1 ? ""
+              : ", in " + partitions + " partitions; start this host with --cluster, then the others"));
+        } else {
+          cluster.finish(partitions).forEach((host, its) -> terminal.say(host + " has " + named(its)));
+          terminal.say("imported " + counted(end) + "; move each directory to a machine of its own, and start all "
+              + hosts + " hosts with the options of their cluster");
+        }
       } catch (BadExport bad) {
         throw new UsageException((file.equals("-") ? "standard input" : file) + ", " + bad.getMessage());
       }
       return ExitCode.OK;
     }
 
-    /** Reads the export twice. @param path where it is; null for a pipe, which is copied first */
-    private EndLine divide(Terminal terminal, List<ObjectType> types, InputStream in, Path path) throws IOException {
+    /** Reads the export twice, so a pipe is copied first. */
+    private EndLine divide(Terminal terminal, List<ObjectType> types, InputStream in, Path into, String cluster)
+        throws IOException {
+      Path path = !file.equals("-") && Files.isRegularFile(terminal.resolve(file)) ? terminal.resolve(file) : null;
       try (FileChannel export = path != null ? FileChannel.open(path) : FileChannel.open(
           Files.createTempFile(data(terminal), ".holdfast-import-", ""), StandardOpenOption.READ,
           StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) { // with mode 0600
         if (path == null) {
           in.transferTo(Channels.newOutputStream(export));
         }
-        PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions);
-        EndLine end = new JournalImport(types, fromStart(export)).run(directory(terminal), layout);
+        PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions, cluster);
+        EndLine end = new JournalImport(types, fromStart(export)).run(into, layout);
         layout.actorTypes().forEach((type, spreads) -> {
           if (!spreads) {
             terminal.say("note: the actors of the type " + type + " stay in partition 0, because the name of another "

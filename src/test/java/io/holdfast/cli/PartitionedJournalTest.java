@@ -143,7 +143,7 @@ class PartitionedJournalTest {
     assertThat(journal("", "check").out()).singleElement().asString().startsWith("partition 3: ");
     assertThat(refused("export", "part.jsonl")).contains("it lacks 1, 3", "--at HOST:PORT");
     LogFiles.deleteAll(files(0).resolve("raft"));
-    assertThat(refused("export", "part.jsonl")).contains("it lacks 0");
+    assertThat(refused("export", "part.jsonl")).contains("it lacks 0, 1");
     assertThat(directory.toFile().list()).containsOnly("data");
   }
 

@@ -219,6 +219,8 @@ class JournalExportTest {
     refused(HEADER + OBJECT + ANSWER, 3, "progress");
     refused(HEADER + OBJECT + PROGRESS + ANSWER + PROGRESS, 5, "before its answers");
     refused(HEADER + OBJECT + PROGRESS + ANSWER.replace("\"result\":9", "\"failure\":18"), 4, "'arguments'");
+    refused(HEADER + OBJECT + PROGRESS + ANSWER.replace("}", ",\"removed\":1}"), 4, "'removed'", "a list of facts");
+    refused(HEADER + OBJECT + PROGRESS + ANSWER.replace("}", ",\"removed\":[[\"no\",{}]]}"), 4, "no fact", "'no'");
     refused(HEADER + OBJECT + counter + PROGRESS, 4, "out of order");
     refused(HEADER + OBJECT + "{\"fact\":[\"no\",{}]}\n", 3, "no fact", "'no'");
     refused(HEADER + OBJECT + "{\"fact\":[]}\n", 3, "'fact'", "a list of");

@@ -11,8 +11,11 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.tools.BestCopies;
+import io.holdfast.journal.tools.BestCopies.Copy;
 import io.holdfast.journal.tools.ExportLine;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
 import io.holdfast.journal.tools.ExportLine.DropLine;
@@ -30,7 +33,6 @@ import io.holdfast.object.ObjectType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,7 +55,10 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class JournalExport {
-  private final StoppedJournal journal;
+  /** More incarnations and fencing tokens than the entries can have given out that a copy lacks. */
+  private static final long LOST_NUMBERS = 1L << 40;
+
+  private final BestCopies copies;
   private final Collection<ObjectType> types;
   private final ExportWriter out;
   private final boolean withSessions;
@@ -65,7 +70,7 @@ public final class JournalExport {
   private final Set<CallNumber> drops = new TreeSet<>(
       Comparator.comparing(CallNumber::session).thenComparingLong(CallNumber::callId));
   private final Map<Long, String> senders = new HashMap<>(); // of the messages in outboxes, by their numbers
-  private final Map<String, Long> floors = new HashMap<>(); // of sessions; none without partitions
+  private final Map<String, Long> floors = new HashMap<>(); // of sessions, also of those that have ended
   private long numbers;
 
   private long objects;
@@ -78,8 +83,14 @@ public final class JournalExport {
    * @param without the names of objects to leave out
    */
   public JournalExport(StoppedJournal journal, Collection<ObjectType> types, ExportWriter out, boolean withSessions,
+      Set<String> without) throws IOException {
+    this(new BestCopies(List.of(journal), Set.of()), types, out, withSessions, without);
+  }
+
+  /** As above, from the journals of several hosts of a cluster. */
+  public JournalExport(BestCopies copies, Collection<ObjectType> types, ExportWriter out, boolean withSessions,
       Set<String> without) {
-    this.journal = journal;
+    this.copies = copies;
     this.types = types;
     this.out = out;
     this.withSessions = withSessions;
@@ -101,17 +112,16 @@ public final class JournalExport {
    */
   public EndLine run(LongConsumer read, Path scratch) throws IOException {
     try (ScratchDirectory files = ScratchDirectory.temporary(scratch)) {
-      ReplayedState first = restore(journal, read, files);
-      int count = first.layout().count();
-      requirePartitions(count);
-      if (count == 1) {
+      List<Copy> all = copies.chosen();
+      ReplayedState first = all.isEmpty() ? null : restore(all.get(0).journal(), read, files);
+      copies.requireAll(first == null ? 1 : first.layout().count());
+      if (all.size() == 1) {
         writeHead();
         give(first, this::write);
       } else {
         try (ExportRuns runs = new ExportRuns(scratch)) {
-          for (int partition = 0; partition < count; partition++) {
-            ReplayedState state = partition == 0 ? first : restore(journal.partition(partition), read, files);
-            sessions.keySet().forEach(id -> floors.merge(id, state.sessions().floor(id), Math::max));
+          for (Copy copy : all) {
+            ReplayedState state = copy == all.get(0) ? first : restore(copy.journal(), read, files);
             runs.add(sink -> give(state, sink));
           }
           writeHead();
@@ -128,23 +138,6 @@ public final class JournalExport {
     return end;
   }
 
-  /** @param count what partition 0 says; 1 also if this host has no log of it */
-  private void requirePartitions(int count) throws IOException {
-    List<String> missing = new ArrayList<>();
-    for (int partition = 0; count > 1 && partition < count; partition++) {
-      if (!journal.votesIn(partition)) {
-        missing.add(String.valueOf(partition));
-      }
-    }
-    if (count == 1 && journal.partitions().size() > 1) {
-      missing.add("0");
-    }
-    if (!missing.isEmpty()) {
-      throw new BadJournal("this journal has only some partitions of its cluster: it lacks "
-          + String.join(", ", missing) + ". Export from the running cluster, with --at HOST:PORT of any of its hosts");
-    }
-  }
-
   // ---------------------------------------------------------------- one partition
 
   private ReplayedState restore(StoppedJournal partition, LongConsumer read, Scratch files) throws IOException {
@@ -152,16 +145,16 @@ public final class JournalExport {
     numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
     partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
     senders.putAll(state.senders(name -> !without.contains(name)));
-    if (withSessions) {
-      Stream.of(state.sessions().records(), state.sessions().recordsOfPartition()).flatMap(List::stream)
-          .forEach(record -> {
-            if (record instanceof SessionOpened opened) {
-              sessions.put(opened.session(), opened);
-            } else if (record instanceof KeptDrop drop && sessions.containsKey(drop.caller().session())) {
-              drops.add(drop.caller());
-            }
-          });
-    }
+    Stream.of(state.sessions().records(), state.sessions().recordsOfPartition()).flatMap(List::stream)
+        .forEach(record -> {
+          if (record instanceof SessionOpened opened && withSessions) {
+            sessions.put(opened.session(), opened);
+          } else if (record instanceof KeptDrop drop && sessions.containsKey(drop.caller().session())) {
+            drops.add(drop.caller());
+          } else if (record instanceof SessionFloor known && !Caller.isOfMessages(known.session())) {
+            floors.merge(known.session(), known.floor(), Math::max); // a call of any object confirms earlier answers
+          }
+        });
     return state;
   }
 
@@ -202,9 +195,10 @@ public final class JournalExport {
     for (ProgressLine client : clients) {
       sink.write(client);
     }
-    for (ProgressLine client : withSessions ? clients : List.<ProgressLine>of()) {
+    for (ProgressLine client : clients) {
       for (Answer answer : object.answers()) {
-        if (answer.session().equals(client.progress().session()) && mayAskFor(client.progress(), answer.callId())) {
+        if (answer.session().equals(client.progress().session()) && mayAskFor(client.progress(), answer.callId())
+            && (withSessions || answer.removed() != null)) { // what it has removed goes back after the import
           sink.write(new AnswerLine(answer, null));
         }
       }
@@ -228,7 +222,8 @@ public final class JournalExport {
   // ---------------------------------------------------------------- when all are read
 
   private void writeHead() throws IOException {
-    out.write(new HeaderLine(ExportLine.VERSION, journal.node(), numbers, withSessions));
+    out.write(new HeaderLine(ExportLine.VERSION, copies.node(),
+        copies.areComplete() ? numbers : numbers + LOST_NUMBERS, withSessions));
     for (Map.Entry<String, Map<String, Map<String, String>>> type : schema.entrySet()) {
       out.write(new TypeLine(type.getKey(), type.getValue()));
     }

@@ -14,6 +14,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.tools.BadExport;
+import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
 import io.holdfast.journal.tools.ExportLine.DropLine;
@@ -57,7 +58,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class JournalImport {
   /** The first host has a copy of each, and each copy has a dozen threads. */
   public static final int MOST_PARTITIONS = 128;
-  private static final int COPIES = 3;
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;
 
@@ -73,6 +73,7 @@ public final class JournalImport {
 
   // the object whose lines are being read
   private ObjectLine object; // null before the first
+  private ObjectType type; // null if it is not known
   private final List<Progress> progress = new ArrayList<>();
   private final List<Long> latest = new ArrayList<>();
   private final List<Answer> kept = new ArrayList<>();
@@ -137,9 +138,10 @@ public final class JournalImport {
    * like theirs, which may be on any line.
    *
    * @param count from 2 to {@link #MOST_PARTITIONS}
+   * @param cluster its id; null for that of the exported host, as when a host that was alone begins a cluster
    * @throws BadExport if a line is malformed
    */
-  public static PartitionLayout layoutOf(ExportReader in, int count) throws IOException {
+  public static PartitionLayout layoutOf(ExportReader in, int count, String cluster) throws IOException {
     HeaderLine header = header(in);
     Map<String, Boolean> spreads = new HashMap<>();
     String ofOthers = null; // the names of a type follow one another
@@ -152,8 +154,8 @@ public final class JournalImport {
         spreads.replace(type, false);
       }
     }
-    return new PartitionLayout(1, header.node(), count, COPIES, header.numbers(), spreads, Set.of(), List.of(),
-        List.of());
+    return new PartitionLayout(1, cluster == null ? header.node() : cluster, count, ClusterDirectories.COPIES,
+        header.numbers(), spreads, Set.of(), List.of(), List.of());
   }
 
   private static HeaderLine header(ExportReader in) throws IOException {
@@ -169,9 +171,9 @@ public final class JournalImport {
 
   private ExportLine types() throws IOException {
     ExportLine line = in.next();
-    while (line instanceof TypeLine type) {
-      if (schema.put(type.name(), type.facts()) != null) {
-        throw in.bad("the type '" + type.name() + "' already has a line");
+    while (line instanceof TypeLine one) {
+      if (schema.put(one.name(), one.facts()) != null) {
+        throw in.bad("the type '" + one.name() + "' already has a line");
       }
       line = in.next();
     }
@@ -268,6 +270,8 @@ public final class JournalImport {
     endObject();
     objects++;
     object = next;
+    ObjectType known = isActor(made) ? StoredActor.type() : state.types().find(made.type());
+    type = known != null && known.canLast() ? known : null;
   }
 
   private void take(ProgressLine line) {
@@ -289,7 +293,11 @@ public final class JournalImport {
   }
 
   private void take(Answer answer) {
-    requireSessions();
+    if (answer.removed() == null) {
+      requireSessions();
+    } else {
+      answer.removed().facts().forEach(this::requireReadable);
+    }
     if (progress.stream().noneMatch(one -> one.session().equals(answer.session()))) {
       throw in.bad("the session of this answer has no line {\"progress\":…} for this object");
     }
@@ -313,30 +321,31 @@ public final class JournalImport {
   private void take(FactLine fact) throws IOException {
     beginFacts();
     facts++;
+    requireReadable(fact.encoded());
     if (applied != null) {
-      requireReadable(fact);
       applied.replay(List.of(fact.encoded()));
       HoldfastException broken = applied.whyEnded();
       if (broken != null) {
         throw in.bad(broken.getMessage());
       }
-    } else if (!schema.get(object.made().type()).containsKey(name(fact))) {
-      throw in.bad("the type '" + object.made().type() + "' has no fact '" + name(fact) + "'; known are "
-          + schema.get(object.made().type()).keySet());
     }
     out.fact(fact.encoded());
   }
 
-  private void requireReadable(FactLine fact) {
-    try {
-      applied.type().facts().decode(fact.encoded());
-    } catch (MalformedValue | IllegalArgumentException e) {
-      throw in.bad("this is not a fact of type " + applied.type().name() + ": " + e.getMessage());
+  private void requireReadable(byte[] fact) {
+    if (type == null) {
+      String name = ((StringValue) ((ListValue) ValueJson.fromBytes(fact)).items().get(0)).value();
+      if (!schema.get(object.made().type()).containsKey(name)) {
+        throw in.bad("the type '" + object.made().type() + "' has no fact '" + name + "'; known are "
+            + schema.get(object.made().type()).keySet());
+      }
+      return;
     }
-  }
-
-  private static String name(FactLine fact) {
-    return ((StringValue) ((ListValue) ValueJson.fromBytes(fact.encoded())).items().get(0)).value();
+    try {
+      type.facts().decode(fact);
+    } catch (MalformedValue | IllegalArgumentException e) {
+      throw in.bad("this is not a fact of type " + type.name() + ": " + e.getMessage());
+    }
   }
 
   /** All that stands before its facts is there. */
@@ -351,8 +360,7 @@ public final class JournalImport {
     });
     Kept whole = new Kept(object.made(), object.factNumber(), List.copyOf(progress), List.copyOf(latest),
         List.copyOf(kept));
-    ObjectType type = isActor(object.made()) ? StoredActor.type() : state.types().find(object.made().type());
-    if (type != null && type.canLast()) {
+    if (type != null) {
       try {
         applied = state.make(object.made(), type).runtime();
       } catch (RuntimeException | Error e) { // a user's constructor

@@ -33,19 +33,11 @@ public final class JournalLock implements Closeable {
     Path file = directory.resolve("lock");
     FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
         StandardOpenOption.WRITE);
-    FileLock lock;
-    try {
-      lock = channel.tryLock();
-    } catch (OverlappingFileLockException thisProcess) {
-      lock = null;
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
+    FileLock lock = tryLock(channel, false);
     if (lock == null) {
-      channel.close();
-      throw new JournalInUse("the journal in " + directory + " is in use by " + holder(file)
-          + "; stop that process, or use another data directory");
+      try (channel) {
+        throw inUse(directory, tryLock(channel, true) == null ? holder(file) : "'holdfast journal export'");
+      }
     }
     try {
       channel.truncate(0);
@@ -56,6 +48,43 @@ public final class JournalLock implements Closeable {
       throw e;
     }
     return new JournalLock(channel, lock);
+  }
+
+  /**
+   * Keeps hosts away without writing anything, so it works on a read-only disk.
+   *
+   * @return null if there is no file to lock, which every host leaves behind
+   * @throws JournalInUse as {@link #take}
+   */
+  public static JournalLock takeToRead(Path directory) throws IOException {
+    Path file = directory.resolve("lock");
+    if (!Files.exists(file)) {
+      return null;
+    }
+    FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
+    FileLock lock = tryLock(channel, true);
+    if (lock == null) {
+      channel.close();
+      throw inUse(directory, holder(file));
+    }
+    return new JournalLock(channel, lock);
+  }
+
+  /** Null if another has the lock. */
+  private static FileLock tryLock(FileChannel channel, boolean shared) throws IOException {
+    try {
+      return channel.tryLock(0, Long.MAX_VALUE, shared);
+    } catch (OverlappingFileLockException thisProcess) {
+      return null;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static JournalInUse inUse(Path directory, String holder) {
+    return new JournalInUse("the journal in " + directory + " is in use by " + holder
+        + "; stop that process, or use another data directory");
   }
 
   private static String holder(Path file) {

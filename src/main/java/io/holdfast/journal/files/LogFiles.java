@@ -66,6 +66,15 @@ public final class LogFiles {
     }
   }
 
+  /** Forces a directory to the disk, with all that is in it. */
+  public static void syncAll(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : (Iterable<Path>) files::iterator) {
+        sync(file);
+      }
+    }
+  }
+
   /** Tries to write to the disk. */
   public boolean canWrite() {
     Path attempt = directory.resolve("attempt");
@@ -125,11 +134,7 @@ public final class LogFiles {
   public void syncArrived() throws IOException {
     Path arrived = directory.resolve("tmp");
     if (Files.isDirectory(arrived)) {
-      try (Stream<Path> files = Files.walk(arrived)) {
-        for (Path file : (Iterable<Path>) files::iterator) {
-          sync(file);
-        }
-      }
+      syncAll(arrived);
     }
   }
 
@@ -184,6 +189,24 @@ public final class LogFiles {
   public List<SegmentFile> segments() throws IOException {
     return list(directory.resolve("current")).stream().filter(SegmentFile::isOne).map(SegmentFile::of)
         .sorted(Comparator.comparingLong(SegmentFile::first)).toList();
+  }
+
+  /** The last intact entry, in the log or in the snapshot; null if there is none. */
+  public TermIndex last() throws IOException {
+    TermIndex[] last = {null};
+    List<SegmentFile> segments = segments();
+    for (int i = segments.size() - 1; i >= 0 && last[0] == null; i--) {
+      segments.get(i).scan(entry -> last[0] = TermIndex.valueOf(entry.term(), entry.index()));
+    }
+    Path snapshot = snapshot();
+    return snapshot != null && (last[0] == null || at(snapshot).compareTo(last[0]) > 0) ? at(snapshot) : last[0];
+  }
+
+  /** Whether there may have been entries after the {@link #last} one that the host has confirmed. */
+  public boolean hasDamagedEnd() throws IOException {
+    List<SegmentFile> segments = segments();
+    SegmentFile.Scan scan = segments.isEmpty() ? null : segments.get(segments.size() - 1).scan(entry -> { });
+    return scan != null && scan.problem() != null && !scan.torn();
   }
 
   /** The size of all snapshots and segments. */

@@ -1,6 +1,7 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.format.Entry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,16 @@ public record SegmentFile(Path path, long first, long last) {
   /** The first bytes of every segment. */
   static ByteBuffer header() {
     return ByteBuffer.wrap(HEADER).asReadOnlyBuffer();
+  }
+
+  /** The bytes of a segment with one entry. */
+  static byte[] withOnly(LogEntryProto entry) throws IOException {
+    ByteArrayOutputStream framed = new ByteArrayOutputStream();
+    entry.writeDelimitedTo(framed);
+    CRC32C sum = new CRC32C();
+    sum.update(framed.toByteArray());
+    return ByteBuffer.allocate(HEADER.length + framed.size() + CHECKSUM_BYTES).put(HEADER).put(framed.toByteArray())
+        .putInt((int) sum.getValue()).array();
   }
 
   /** Whether the segment is open, or was open when its host ended. */

@@ -14,6 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The two small files that Ratis keeps beside the log: {@code raft-meta} has the term that a voter knows and its vote
  * in that term, {@code raft-meta.conf} has the voters. If the disk is full when one of them changes, Ratis replaces the
- * good file by an empty one. This class gives such files contents again.
+ * good file by an empty one. This class gives such files contents again, and writes those of an import.
  */
 @ApiStatus.Internal
 public final class VoterFiles {
@@ -39,6 +42,27 @@ public final class VoterFiles {
     this.files = files;
     vote = files.directory().resolve("current").resolve("raft-meta");
     voters = vote.resolveSibling("raft-meta.conf");
+  }
+
+  /**
+   * Creates a log as Ratis leaves it after the first election: its only entry names the voters. They may all begin with
+   * such a log, and with the same snapshot at that entry.
+   *
+   * @return that entry
+   */
+  public TermIndex begin(List<String> names) throws IOException {
+    LogEntryProto first = LogEntryProto.newBuilder().setTerm(1).setIndex(0).setConfigurationEntry(
+        RaftConfigurationProto.newBuilder().addAllPeers(names.stream()
+            .map(name -> RaftPeer.newBuilder().setId(name).build().getRaftPeerProto()).toList())).build();
+    Files.createDirectories(vote.getParent());
+    write(vote.resolveSibling(SegmentFile.openName(0)), SegmentFile.withOnly(first));
+    write(voters, first.toByteArray());
+    writeVote(first.getTerm());
+    return TermIndex.valueOf(first);
+  }
+
+  private void writeVote(long term) throws IOException {
+    write(vote, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.UTF_8));
   }
 
   public void repair() throws IOException {
@@ -69,7 +93,7 @@ public final class VoterFiles {
       segment.scan(entry -> latest[0] = Math.max(latest[0], entry.term()));
     }
     long term = latest[0] + UNKNOWN_TERMS;
-    write(vote, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.UTF_8));
+    writeVote(term);
     log.warn("{} had lost its contents, because the disk was full when this host voted. No object is lost. The host "
         + "votes again from term {} on", vote, term);
   }

@@ -9,6 +9,7 @@ import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
@@ -193,7 +194,7 @@ public final class ExportReader {
           number("fact_number"));
       case "progress" -> new ProgressLine(new Progress(text("progress"), number("floor"), open()), number("latest"));
       case "answer" -> new AnswerLine(answer(), fields.containsKey("sender") ? text("sender") : null);
-      case "fact" -> fact();
+      case "fact" -> new FactLine(fact("fact", field("fact")));
       case "end" -> new EndLine(number("objects"), number("facts"), number("sessions"), number("answers"),
           number("drops"));
       default -> throw new MalformedValue("its first key is '" + shown(kind) + "'; a line's is one of " + KINDS);
@@ -213,7 +214,7 @@ public final class ExportReader {
     String session = text("answer");
     long call = number("call");
     if (field("result") != null) {
-      return new Answer(session, call, field("result"), null);
+      return new Answer(session, call, field("result"), null, removed());
     }
     ErrorCode code = ErrorCode.ofNumber((int) Math.min(number("failure"), Integer.MAX_VALUE));
     if (code != ErrorCode.FAILED) {
@@ -226,13 +227,23 @@ public final class ExportReader {
         text("stack")));
   }
 
-  private FactLine fact() {
-    Value fact = field("fact");
+  /** Null if the answer has no such key. */
+  private Removed removed() {
+    if (field("removed") == null) {
+      return null;
+    } else if (field("removed") instanceof ListValue facts) {
+      return new Removed(0, 0, facts.items().stream().map(fact -> fact("removed", fact)).toList());
+    }
+    throw wrong("removed", "a list of facts");
+  }
+
+  private byte[] fact(String key, Value fact) {
     if (fact instanceof ListValue list && list.items().size() == 2 && list.items().get(0) instanceof StringValue
         && list.items().get(1) instanceof DictValue) {
-      return new FactLine(ValueJson.toBytes(fact));
+      return ValueJson.toBytes(fact);
     }
-    throw wrong("fact", "a list of a name and an object with its parts");
+    throw wrong(key, (key.equals("fact") ? "" : "a list of facts, each ")
+        + "a list of a name and an object with its parts");
   }
 
   // ---------------------------------------------------------------- fields

@@ -118,6 +118,9 @@ public final class ExportWriter {
       fields.addAll(List.of("failure", answer.failure().code().number(), "message",
           Objects.requireNonNullElse(answer.failure().getMessage(), "")));
     }
+    if (answer.removed() != null) {
+      fields.addAll(List.of("removed", answer.removed().facts().stream().map(ValueJson::fromBytes).toList()));
+    }
     if (answer.failure() instanceof Failed failed) {
       fields.addAll(List.of("class", failed.type(), "arguments", RecordCodec.arguments(failed), "stack",
           failed.remoteStack()));

@@ -8,6 +8,7 @@ import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SnapshotFile;
+import io.holdfast.journal.files.VoterFiles;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.LogHead;
@@ -17,7 +18,6 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.single.LogReplay;
-import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.VoterIds;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,13 +29,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -45,9 +40,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class JournalBuilder implements Closeable {
-  /** Ratis takes a second to create a log, and mostly waits. */
-  private static final int LOGS_AT_ONCE = 16;
-
   private record Log(Path snapshot, SnapshotFile.Output out) {
   }
 
@@ -81,7 +73,7 @@ public final class JournalBuilder implements Closeable {
   /**
    * As above, for a host that begins a cluster with this layout, and is the only voter of each partition.
    *
-   * @param layout its cluster has the id of the host, as that of each host that was alone before
+   * @param layout has the id of the cluster
    */
   public static JournalBuilder begin(Path directory, String node, long numbers, PartitionLayout layout) {
     Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
@@ -107,42 +99,25 @@ public final class JournalBuilder implements Closeable {
   }
 
   private void createLogs(String node, long numbers) throws IOException {
-    ExecutorService threads = Executors.newFixedThreadPool(LOGS_AT_ONCE, JournalThreads.named("journal-import"));
-    try {
-      List<Callable<Log>> tasks = IntStream.range(0, logs.length)
-          .<Callable<Log>>mapToObj(partition -> () -> logs[partition] = createLog(partition, node, numbers)).toList();
-      for (Future<Log> created : threads.invokeAll(tasks)) {
-        created.get();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } catch (ExecutionException e) {
-      throw new IOException(e.getCause().getMessage(), e.getCause());
-    } finally {
-      threads.shutdown();
+    for (int partition = 0; partition < logs.length; partition++) {
+      Path its = Files.createDirectories(PartitionFiles.of(unfinished, partition));
+      String voter = voter(LogReplay.FOUNDER, partition);
+      (layout.isDivided() ? new JournalFile(node, true, layout.cluster(), voter) : JournalFile.alone(node, true))
+          .write(its);
+      LogFiles files = new LogFiles(its);
+      TermIndex first = new VoterFiles(files).begin(List.of(voter));
+      Path snapshot = files.unfinishedSnapshot(first);
+      logs[partition] = new Log(snapshot, new SnapshotFile.Output(snapshot, first.getTerm(),
+          new LogHead(Protocol.OWN.latest(), numbers)));
     }
     if (layout.isDivided()) {
-      PartitionFiles.sync(unfinished);
       add(layout);
     }
   }
 
-  private Log createLog(int partition, String node, long numbers) throws IOException, InterruptedException {
-    Path its = Files.createDirectories(PartitionFiles.of(unfinished, partition));
-    String voter = partition == 0 ? LogReplay.FOUNDER : VoterIds.ofFounder(LogReplay.FOUNDER, partition);
-    (layout.isDivided() ? new JournalFile(node, true, layout.cluster(), voter) : JournalFile.alone(node, true))
-        .write(its);
-    LogFiles files = new LogFiles(its);
-    LogReplay log = new LogReplay(files, record -> { }, read -> { });
-    try {
-      log.run(voter); // Ratis creates the log
-    } finally {
-      log.closeRatis();
-    }
-    Path snapshot = files.unfinishedSnapshot(log.replayed().whole());
-    return new Log(snapshot, new SnapshotFile.Output(snapshot, log.replayed().whole().getTerm(),
-        new LogHead(Protocol.OWN.latest(), numbers)));
+  /** The name of a host in a log that it begins. */
+  static String voter(String host, int partition) {
+    return partition == 0 ? host : VoterIds.ofFounder(host, partition);
   }
 
   private static void requireEmpty(Path directory) throws IOException {
@@ -199,6 +174,7 @@ public final class JournalBuilder implements Closeable {
       log.out.close();
       LogFiles.finishSnapshot(log.snapshot);
     }
+    LogFiles.syncAll(unfinished);
     lock.close();
     try {
       if (Files.isDirectory(directory)) {

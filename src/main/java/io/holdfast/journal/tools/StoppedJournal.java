@@ -56,6 +56,17 @@ public final class StoppedJournal implements Closeable {
     }
   }
 
+  /** As {@link #open}, but writes nothing, not even its lock. */
+  public static StoppedJournal openToRead(Path directory) {
+    try {
+      JournalFile file = JournalFile.read(directory);
+      return new StoppedJournal(directory, 0, JournalLock.takeToRead(directory), file);
+    } catch (IOException e) {
+      throw new BadJournal("the journal in " + directory + " cannot be opened (" + e + "); this user must be "
+          + "able to read its files", e);
+    }
+  }
+
   /** The partitions that have files in this directory, in order: 0, and others if its cluster is divided. */
   public List<Integer> partitions() throws IOException {
     return Stream.concat(Stream.of(0), PartitionFiles.stored(directory).stream()).toList();
@@ -75,14 +86,15 @@ public final class StoppedJournal implements Closeable {
     return partition;
   }
 
-  /** Whether this host has a log of that partition, and a vote there. Otherwise the log is incomplete, or old. */
-  public boolean votesIn(int number) throws IOException {
-    if (!Files.exists(PartitionFiles.of(directory, number).resolve(JournalFile.NAME))) {
-      return false;
-    }
-    StoppedJournal its = partition(number);
-    List<String> voters = its.voters(); // a backup names none
-    return its.file.begun() && (voters.isEmpty() || its.file.voter().isEmpty() || voters.contains(its.file.voter()));
+  /** Whether this host has a vote in this log. Otherwise the log is incomplete, or old. */
+  boolean votes() throws IOException {
+    List<String> voters = voters(); // a backup names none
+    return file.begun() && (voters.isEmpty() || file.voter().isEmpty() || voters.contains(file.voter()));
+  }
+
+  /** The id of its cluster. A host that is alone would begin one with its own id. */
+  String cluster() {
+    return file.cluster().isEmpty() ? file.node() : file.cluster();
   }
 
   /** The id of the host that owns this journal. */
@@ -111,7 +123,7 @@ public final class StoppedJournal implements Closeable {
     }
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
