@@ -35,6 +35,8 @@ public final class ClusterControl {
   private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
       + "host, and is lost with it.";
   static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+  /** Without a quorum, the voters cannot be changed, so nothing that is done to the running cluster helps. */
+  static final String RESCUE = "If they cannot come back, follow 'The quorum is lost for good' in docs/running.md.";
   private static final long ELECTION_MS = 3_000;
   private static final Comparator<ClusterHost> BY_ADDRESS = Comparator.comparing(ClusterHost::address)
       .thenComparing(ClusterHost::id);
@@ -252,7 +254,7 @@ public final class ClusterControl {
       return available ? WITHOUT_LOG : "The cluster has not begun: it waits for more hosts.";
     } else if (present < majority(voters)) {
       return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
-          + "one is back: start it, or check the network.";
+          + "one is back: start the missing hosts, or check the network. " + RESCUE;
     } else if (!available) {
       return "No host owns the objects now, although " + there + ". Try again in a moment.";
     }
@@ -304,6 +306,7 @@ public final class ClusterControl {
       }
       ClusterHost host = find(hosts, name);
       if (isDivided() && !lacksData(host)) {
+        survival(partitions()).requireQuorumsOf(host.id());
         return balancer.retire(host.id()).map(host.id());
       }
       requireRemovable(hosts, host);

@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOperations.HostLoss;
@@ -63,17 +64,33 @@ final class Survival {
 
   /** Says which partitions run no calls, and what to do; empty if all do. */
   String stopped() {
-    boolean isNew = !layout.founders().isEmpty();
-    Predicate<PartitionStatus> begins = one -> isNew && one.partition() > 0;
-    List<Integer> withoutQuorum = stoppedOnes(begins.negate().and(one -> one.spare() < 0));
+    List<Integer> withoutQuorum = stoppedOnes(this::lacksQuorum);
     return Stream.of(
         sentence(withoutQuorum, "has", "have", " no quorum, so calls of " + (withoutQuorum.size() == 1 ? "its"
             : "their") + " objects wait or fail" + (withoutQuorum.contains(0) ? ", and no session can begin" : "")
-            + ": start the missing hosts, or check the network."),
-        sentence(stoppedOnes(begins.negate().and(one -> one.spare() >= 0)), "has", "have",
+            + ": start the missing hosts, or check the network. " + ClusterControl.RESCUE),
+        sentence(stoppedOnes(one -> !begins(one) && one.spare() >= 0), "has", "have",
             " no leader now; try again in a moment."),
-        sentence(stoppedOnes(begins), "has", "have", " not begun yet; that takes a moment if all hosts are there."))
+        sentence(stoppedOnes(this::begins), "has", "have",
+            " not begun yet; that takes a moment if all hosts are there."))
         .flatMap(Optional::stream).collect(Collectors.joining(" "));
+  }
+
+  private boolean begins(PartitionStatus one) {
+    return !layout.founders().isEmpty() && one.partition() > 0;
+  }
+
+  private boolean lacksQuorum(PartitionStatus one) {
+    return !begins(one) && one.spare() < 0;
+  }
+
+  /** @throws Unavailable if the host has a vote that its partition cannot take away now */
+  void requireQuorumsOf(String host) {
+    if (!stoppedOnes(one -> lacksQuorum(one) && one.copies().stream().map(PartitionCopy::host).anyMatch(host::equals))
+        .isEmpty()) {
+      throw new Unavailable("host " + shown(host) + " was not removed, because that needs a quorum in each of its "
+          + "partitions. " + stopped());
+    }
   }
 
   private List<Integer> stoppedOnes(Predicate<PartitionStatus> like) {
@@ -88,8 +105,9 @@ final class Survival {
   private String away() {
     List<String> away = hosts.stream().filter(host -> !host.present() && !layout.retired().contains(host.id()))
         .map(host -> shown(host.id())).toList();
-    return away.isEmpty() ? "" : away.size() == 1 ? "Host " + away.get(0) + " is away: start it, or remove it."
-        : "Hosts " + some(away) + " are away: start them, or remove them.";
+    String them = away.size() == 1 ? "it" : "them";
+    return away.isEmpty() ? "" : (away.size() == 1 ? "Host " + away.get(0) + " is" : "Hosts " + some(away) + " are")
+        + " away" + (stoppedOnes(this::lacksQuorum).isEmpty() ? ": start " + them + ", or remove " + them : "") + ".";
   }
 
   private String ill() {

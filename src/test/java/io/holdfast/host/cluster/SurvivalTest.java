@@ -1,7 +1,9 @@
 package io.holdfast.host.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOperations.HostLoss;
@@ -25,8 +27,12 @@ class SurvivalTest {
   private Map<String, String> problems = Map.of();
   private List<List<String>> founders = List.of();
 
-  /** @param groups the hosts of each partition, such as {@code "a b c"} */
   private ClusterStatus status(String... groups) {
+    return survival(groups).status();
+  }
+
+  /** @param groups the hosts of each partition, such as {@code "a b c"} */
+  private Survival survival(String... groups) {
     List<PartitionStatus> partitions = IntStream.range(0, groups.length).mapToObj(partition -> {
       List<String> hosts = List.of(groups[partition].split(" "));
       List<String> there = hosts.stream().filter(host -> !away.contains(host)).toList();
@@ -37,7 +43,7 @@ class SurvivalTest {
     List<ClusterHost> hosts = Stream.of(groups).flatMap(group -> Stream.of(group.split(" "))).distinct().sorted()
         .map(id -> new ClusterHost(id, id, "", !away.contains(id), true, false, Optional.empty(), "")).toList();
     return new Survival(new PartitionLayout(1, "c", groups.length, 3, 0, Map.of(), tags, founders, List.of()), hosts,
-        partitions, problems).status();
+        partitions, problems);
   }
 
   @Test
@@ -84,7 +90,10 @@ class SurvivalTest {
     assertThat(status.available()).isFalse();
     assertThat(status.spare()).isZero();
     assertThat(status.summary()).isEqualTo("Partition 1 has no quorum, so calls of its objects wait or fail: start "
-        + "the missing hosts, or check the network. Hosts e and f are away: start them, or remove them.");
+        + "the missing hosts, or check the network. " + ClusterControl.RESCUE + " Hosts e and f are away.");
+    assertThatThrownBy(() -> survival("a b c", "d e f").requireQuorumsOf("e")).isInstanceOf(Unavailable.class)
+        .hasMessageContainingAll("host e was not removed", "Partition 1 has no quorum", ClusterControl.RESCUE);
+    survival("a b c", "d e f").requireQuorumsOf("a");
     founders = List.of(List.of("a"), List.of("d"));
     assertThat(status("a b c", "d e f").summary()).startsWith("Partition 1 has not begun yet");
   }
