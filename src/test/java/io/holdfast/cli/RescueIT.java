@@ -99,7 +99,7 @@ class RescueIT {
   private void assertAdvice(ServedShop survivor, int lost) throws Exception {
     until("the status names the rescue", () -> text(survivor.run("cluster status")).contains(HEADING));
     assertThat(text(survivor.run("cluster status"))).doesNotContain("or remove");
-    assertThat(text(survivor.run("top", "--once"))).containsAnyOf(HEADING, "cluster status");
+    until("top names it, after an election timeout", () -> text(survivor.run("top", "--once")).contains(HEADING));
     for (Ended tried : List.of(survivor.run("cluster remove", addresses.get(lost)),
         survivor.run("journal export", "backup.jsonl"))) {
       assertThat(tried.code()).isNotZero();
