@@ -238,7 +238,7 @@ final class PartitionCore implements PartitionEvents {
     } else if (node.layouts.current().isDivided()) {
       return "partition " + index + " has no leader that this host can reach; 'holdfast cluster status' says why";
     }
-    return voters.missesLeader() ? "this host cannot reach most hosts that vote; check the network, or start more hosts"
-        : "no host owns the objects of the cluster now; 'holdfast cluster status' says why";
+    return (voters.missesLeader() ? "this host cannot reach most hosts that vote"
+        : "no host owns the objects of the cluster now") + "; 'holdfast cluster status' says why";
   }
 }

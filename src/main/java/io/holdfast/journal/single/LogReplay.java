@@ -92,7 +92,8 @@ public final class LogReplay extends BaseStateMachine {
   private static String self(List<String> voters, String founder) {
     if (voters.size() > 1) {
       throw BadJournal.ofSettings("the journal belongs to a cluster with the hosts " + String.join(", ", voters)
-          + "; start it with --cluster, or first take the others out with 'holdfast cluster remove'");
+          + "; start it with --cluster, or first take the others out with 'holdfast cluster remove'. If they are "
+          + "lost for good, follow 'The quorum is lost for good' in docs/running.md");
     }
     return voters.isEmpty() ? founder : voters.get(0);
   }

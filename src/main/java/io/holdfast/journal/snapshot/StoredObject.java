@@ -63,6 +63,9 @@ public final class StoredObject {
     }
     for (Turn turn : turns) {
       all.addAll(turn.facts());
+      turn.answers().stream().filter(Answer::isReceived).forEach(received -> answers.replaceAll(answer ->
+          answer.callId() == received.callId() && answer.session().equals(received.session()) // nothing goes back
+              ? new Answer(answer.session(), answer.callId(), answer.result(), answer.failure()) : answer));
       turn.answers().stream().filter(answer -> !answer.isReceived()).forEach(answer -> // only the class could say more
           answers.add(new Answer(answer.session(), answer.callId(), answer.result(), answer.failure())));
       for (Progress one : turn.sessions()) {
