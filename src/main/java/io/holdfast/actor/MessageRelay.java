@@ -184,12 +184,9 @@ final class MessageRelay {
 
     /** Somebody may yet create the target. A class that handles refusals is told instead. */
     private boolean waitsForObject() {
-      if (!mayWaitForObject || !(failure() instanceof NoSuchObject) || Names.isAnonymous(target().name())) {
-        return false;
-      }
-      boolean isOfTarget = !leavesPartition() ? !hasFoundOperation && !madeFacts() // and not of its code
-          : failure().getMessage().contains("'" + HoldfastException.shortened(target().name()) + "'");
-      return isOfTarget && !handlesRefusals(sender);
+      boolean isMissing = answer().cause() instanceof NoSuchObject // another partition wraps one of the target's code
+          && (leavesPartition() || !hasFoundOperation && !madeFacts());
+      return isMissing && mayWaitForObject && !Names.isAnonymous(target().name()) && !handlesRefusals(sender);
     }
 
     MessageRelay relay() {

@@ -39,7 +39,7 @@ final class TurnAnswers {
       live.host.meter().failed(call.operation(), failure.code());
     }
     call.enters(CallSpan.CallPhase.JOURNAL);
-    answers.add(new AnsweredCall(call, result, failure));
+    answers.add(new AnsweredCall(call, result, KeptFailures.ofObject(call, failure)));
   }
 
   /** The facts of the turn are lost, so its answers are not true. */
