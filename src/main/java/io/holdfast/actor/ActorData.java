@@ -6,7 +6,9 @@ import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.model.SortedParts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ final class ActorData {
   private static final long HEAVIEST_FACT = 1L << 30;
 
   private StateSet state; // null if none is stored
+  private SortedStateSet sorted; // the same state; null unless something is sorted in it
   private final Map<String, ReminderSet> reminders = new TreeMap<>();
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
@@ -63,7 +66,11 @@ final class ActorData {
   void apply(ActorFact fact) {
     if (fact instanceof StateSet set) {
       state = set;
+      sorted = null;
       stateBytes = weigh(set);
+    } else if (fact instanceof SortedStateSet set) {
+      apply(set.forWatchers());
+      sorted = set;
     } else if (fact instanceof MessageSent sent) {
       outbox.put(sent.number(), sent);
       outboxBytes += weigh(sent);
@@ -82,6 +89,7 @@ final class ActorData {
       failedBytes -= weigh(failed.remove(ended.number()));
     } else { // deleted
       state = null;
+      sorted = null;
       stateBytes = 0;
       reminders.clear();
       reminderBytes = 0;
@@ -98,7 +106,7 @@ final class ActorData {
   }
 
   Stream<ActorFact> snapshot() {
-    return Stream.concat(Stream.ofNullable(state),
+    return Stream.concat(Stream.ofNullable(sorted != null ? sorted : state),
         Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()));
   }
 
@@ -117,6 +125,10 @@ final class ActorData {
   /** Null if none is stored. */
   StateSet state() {
     return state;
+  }
+
+  SortedParts sorted() {
+    return sorted == null ? SortedParts.NONE : new SortedParts(sorted.natural(), sorted.compared());
   }
 
   long stateBytes() {

@@ -1,10 +1,13 @@
 package io.holdfast.actor;
 
 import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SortedParts;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** The facts of all actors. They name no class, so a host keeps and copies actors whose classes it does not have. */
@@ -13,10 +16,22 @@ sealed interface ActorFact {
   int PROTOCOL = 3;
   /** The first one that keeps failed messages. */
   int PROTOCOL_OF_FAILURES = 4;
+  /** The first one that says what is sorted in a state. */
+  int PROTOCOL_OF_SORTING = 4;
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
   record StateSet(long version, DictValue state) implements ActorFact {
+  }
+
+  /** In place of {@link StateSet}, if the state has sorted maps or sets. The lists are its {@link SortedParts}. */
+  @SinceProtocol(PROTOCOL_OF_SORTING)
+  record SortedStateSet(long version, DictValue state, List<Integer> natural, List<Integer> compared)
+      implements ActorFact, Bookkeeping {
+    @Override
+    public StateSet forWatchers() {
+      return new StateSet(version, state);
+    }
   }
 
   /**

@@ -7,7 +7,6 @@ import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
-import io.holdfast.actor.Effects.Loaded;
 import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -21,6 +20,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.StateModel.Written;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
@@ -58,8 +58,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private final ActorData data = new ActorData();
   private LoadedActor home;
   private final Instances instances = new Instances();
-  private Loaded loaded; // null until it is needed, and after a failure, which may have changed the record
+  private Written loaded; // as the latest operation has left it; null before the first, and after a failure
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
+  private RunningOperation begun; // null unless an operation runs
   private RunningOperation awaited; // null unless the Future of an operation is
   private boolean handlesRefusal;
   private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
@@ -94,6 +95,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         : runsMessage() && running().caller().holder().equals(MessageRelay.TO_ACTOR);
     Actor<?> actor = begin();
     RunningOperation now = new RunningOperation(home, running());
+    begun = now;
     StallWatch stalls = home.cell.shard.stalls();
     stalls.onLoop = now;
     try {
@@ -145,23 +147,25 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     StateModel form = home.code().state();
     Actor<?> actor = instances.next(home.code(), this);
-    Loaded state = loaded == null ? load(form, actor) : loaded;
+    Written last = loaded;
     loaded = null;
-    effects = new Effects(data, form, state, actor::initial);
+    Written state = last == null ? null
+        : form.forNext(last, data.state() != null && data.state().version() == form.version());
+    effects = new Effects(data, form, state == null ? load(form, actor) : state, actor::initial);
     instances.fields().remember(actor);
     return actor;
   }
 
-  private Loaded load(StateModel form, Actor<?> actor) {
+  private Written load(StateModel form, Actor<?> actor) {
     StateSet stored = data.state();
     Object[] state = new Object[1];
     if (stored == null) {
       state[0] = actor.initial();
-      return new Loaded(state[0], form.write(() -> state[0]));
+      return form.writeFirst(() -> state[0]);
     }
     try {
-      form.read(stored.version(), stored.state(), actor::upgrade, read -> state[0] = read);
-      return new Loaded(state[0], form.write(() -> state[0]));
+      form.read(stored.version(), stored.state(), data.sorted(), actor::upgrade, read -> state[0] = read);
+      return form.write(() -> state[0]);
     } catch (HoldfastException unfit) {
       home.stateIsUnfit(unfit.getMessage());
       throw new Unavailable("'" + home.name() + "' cannot be used at this host: " + unfit.getMessage());
@@ -172,17 +176,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   protected HoldfastException ran(OperationModel operation) {
     Effects wanted = effects;
     effects = null;
-    boolean wasAwaited = awaited != null;
-    stopAwaiting();
+    HoldfastException stopped = endOperation();
     if (outcome == null) {
       return null;
     }
-    HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause()) : takeEffect(wanted, operation);
-    // A callback that it has left behind may still change a list of that record. A changed state is a copy already,
-    // and reading the state again after each plain read would cost too much.
-    if (wasAwaited || wanted != null && outcome.result() == null && !wanted.storesState()) {
-      loaded = null;
-    }
+    HoldfastException failure = outcome.failed() ? Failures.of(outcome.cause())
+        : stopped != null ? stopped : takeEffect(wanted, operation);
     outcome = null;
     if (failure != null) {
       instances.forget();
@@ -193,11 +192,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return failure;
   }
 
-  private void stopAwaiting() {
-    if (awaited != null) {
-      awaited.end();
-      awaited = null;
-    }
+  /** @return as {@link RunningOperation#end} */
+  private HoldfastException endOperation() {
+    RunningOperation ended = begun;
+    begun = null;
+    awaited = null;
+    return ended == null ? null : ended.end();
   }
 
   /** Null unless the Future of an operation is awaited. */
@@ -208,9 +208,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @return why nothing was committed; null if all was */
   private HoldfastException takeEffect(Effects wanted, OperationModel operation) {
     try {
-      List<ActorFact> facts = wanted.facts();
+      List<ActorFact> facts = wanted.facts(home.journal().protocol());
       if (!home.code().isInWorkers()) {
-        instances.fields().requireUnchanged(operation.reads(), !facts.isEmpty() || outcome.result() != null);
+        instances.fields().requireUnchanged(operation.reads(), !facts.isEmpty(), outcome.result());
         operation.requireResultArrives(outcome.result());
       }
       if (!facts.isEmpty()) {
@@ -362,7 +362,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
           facts.add(refusal.notice(home.name(), error));
         } else {
           actor.refused(refusal.call(), error);
-          facts.addAll(wanted.facts());
+          facts.addAll(wanted.facts(home.journal().protocol()));
           requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
         }
       } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
@@ -497,7 +497,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   @Override
   protected Who whoAwaits(int most) {
-    return awaited == null ? null : awaited.who(most, queued());
+    return awaited == null ? null : awaited.who(awaited.label(), most, queued());
   }
 
   @Override
@@ -516,7 +516,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (awaited != null && awaited.inWorker != null) {
       awaited.inWorker.abandon();
     }
-    stopAwaiting();
+    endOperation();
   }
 
   /** A deleted actor is removed, and its next call makes another. */

@@ -173,6 +173,10 @@ public final class ActorRepair {
    * @return the operation; empty if none has run for a second
    */
   public Future<Optional<String>> abort(String name) {
+    RunningOperation blocked = table.blocked(name);
+    if (blocked != null) {
+      return Future.succeededFuture(blocked.abortBlocked() ? Optional.of(blocked.call.operation()) : Optional.empty());
+    }
     return table.withActor(name, Optional.empty(), actor -> {
       RunningOperation running = actor.object().awaited();
       boolean hasEnded = running != null && running.ageMs() >= StallWatch.NOTABLE_MS && running.abort();

@@ -135,7 +135,18 @@ public final class ActorTable {
   /** Runs a call of a name that this table {@link #covers}. Calls of one thread run in their order. */
   public void call(Call call) {
     ActorShard shard = shardOf(call.target().name());
-    shard.loop().run(() -> shard.call(call));
+    RunningOperation blocked = call.operation().equals("who") || call.operation().equals("describe")
+        ? blocked(call.target().name()) : null;
+    if (blocked != null && call.guard() == null && isOpen()) {
+      blocked.answerBlocked(call);
+    } else {
+      shard.loop().run(() -> shard.call(call));
+    }
+  }
+
+  /** The operation of this actor, if its loop is blocked; else null. */
+  RunningOperation blocked(String name) {
+    return shardOf(name).stalls().blocked().stream().filter(one -> one.home.name().equals(name)).findAny().orElse(null);
   }
 
   /** Whether the call is a message that this table has sent. */

@@ -4,12 +4,14 @@ import io.holdfast.actor.ActorFact.Deleted;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import java.util.ArrayList;
@@ -47,21 +49,17 @@ final class Effects {
   private final List<MessageSent> messages = new ArrayList<>(0); // without their numbers
   private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
 
-  /** A record of the state, and the same as the journal would get it. */
-  record Loaded(Object state, Written written) {
-  }
-
-  Effects(ActorData data, StateModel form, Loaded loaded, Supplier<Object> initial) {
+  Effects(ActorData data, StateModel form, Written loaded, Supplier<Object> initial) {
     this.data = data;
     this.form = form;
     this.initial = initial;
-    state = loaded.state();
-    before = loaded.written();
+    state = loaded == null ? null : loaded.state();
+    before = loaded;
   }
 
   /** Of an operation that runs in a worker. */
   Effects(ActorData data) {
-    this(data, null, new Loaded(null, null), null);
+    this(data, null, null, null);
   }
 
   // ---------------------------------------------------------------- what the actor does
@@ -80,8 +78,8 @@ final class Effects {
   }
 
   void delete() {
-    state = initial.get();
-    before = form.write(this::state);
+    before = form.writeFirst(initial);
+    state = before.state();
     isSet = false;
     deleteStored();
   }
@@ -171,9 +169,10 @@ final class Effects {
    * The facts, of which the messages have no numbers yet. The state is compared, so a change inside one of its lists
    * counts as {@link #setState} does.
    *
+   * @param protocol that all hosts read
    * @throws HoldfastException if the state cannot be stored, or there would be too many reminders
    */
-  List<ActorFact> facts() {
+  List<ActorFact> facts(int protocol) {
     List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty())) {
       facts.add(new Deleted());
@@ -183,7 +182,10 @@ final class Effects {
       toStore = new StateSet(form.version(), form.requireStorable(after).parts());
     }
     if (toStore != null) {
-      facts.add(toStore);
+      SortedParts sorted = after == null || protocol < ActorFact.PROTOCOL_OF_SORTING ? SortedParts.NONE
+          : after.sorted();
+      facts.add(sorted.equals(SortedParts.NONE) ? toStore
+          : new SortedStateSet(toStore.version(), toStore.state(), sorted.natural(), sorted.compared()));
     }
     int count = isDeleted ? 0 : data.reminders().size();
     long bytes = isDeleted ? 0 : data.reminderBytes();
@@ -207,14 +209,9 @@ final class Effects {
     return facts;
   }
 
-  /** After {@link #facts}. */
-  boolean storesState() {
-    return toStore != null;
-  }
-
-  /** The state after {@link #facts}. */
-  Loaded loaded() {
-    return new Loaded(after == null ? null : after.state(), after);
+  /** The state after {@link #facts}; null if the code is in a worker. */
+  Written loaded() {
+    return after;
   }
 
   /**
@@ -249,8 +246,8 @@ final class Effects {
   boolean grows(List<ActorFact> facts) {
     long more = isDeleted ? -data.stateBytes() - data.reminderBytes() : 0;
     for (ActorFact fact : facts) {
-      if (fact instanceof StateSet) {
-        more += ActorData.weigh(fact) - (isDeleted ? 0 : data.stateBytes());
+      if (fact instanceof StateSet || fact instanceof SortedStateSet) {
+        more += ActorData.weigh(toStore) - (isDeleted ? 0 : data.stateBytes());
       } else if (fact instanceof ReminderSet set) {
         more += ActorData.weigh(fact) - ActorData.weigh(stored(set.name()));
       } else if (fact instanceof ReminderEnded ended) {

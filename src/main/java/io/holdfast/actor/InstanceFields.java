@@ -98,15 +98,14 @@ final class InstanceFields {
    * Call this when the operation has succeeded.
    *
    * @param reads whether it is marked so
-   * @param didMore whether it has a result or facts. Otherwise the change of the field was its whole purpose
-   * @throws Failed if it has changed a field that is neither shared with other instances nor like a cache
+   * @throws Failed if the change of a field was all that it did, and the next instance would not have that
    */
-  void requireUnchanged(boolean reads, boolean didMore) {
+  void requireUnchanged(boolean reads, boolean hasFacts, Object result) {
     if (before.isEmpty()) {
       return;
     }
     List<Field> changed = new ArrayList<>(0);
-    boolean fills = false;
+    Field purpose = null;
     Actor<?> next = null;
     for (Seen was : before) {
       Seen is = see(was.field(), actor);
@@ -119,15 +118,27 @@ final class InstanceFields {
         forget(was.field()); // the factory gives it to every instance
       } else {
         changed.add(was.field());
-        fills |= was.value() == null || is.value() instanceof Map && is.size() > was.size();
+        purpose = purpose == null && isPurpose(was, is, result) ? was.field() : purpose;
       }
     }
     // What changes while a client is made on first use belongs to that, as a flag or the time of its next refresh does.
-    if (!changed.isEmpty() && !reads && !(fills && didMore) && countUnset() >= unsetBefore) {
-      throw new Failed("TypeError", "the operation has changed the field " + name(changed.get(0)) + ", which is lost "
+    if (purpose != null && !reads && !hasFacts && countUnset() >= unsetBefore) {
+      throw new Failed("TypeError", "the operation has changed the field " + name(purpose) + ", which is lost "
           + "when the actor is unloaded, so it had no effect; keep that in the state, or mark a cache transient");
     }
     changed.forEach(this::takeForCache);
+  }
+
+  /** Whether the result is none, or only reports the change: the new count, or that an item was added. */
+  private static boolean isPurpose(Seen was, Seen is, Object result) {
+    if (result == null) {
+      return is.size() >= was.size(); // a cache may be told to forget an entry
+    } else if (result instanceof Integer || result instanceof Long) {
+      long told = ((Number) result).longValue();
+      return is.value() instanceof Collection ? told == is.size()
+          : was.value() != null && is.value() instanceof Number count && told == count.longValue();
+    }
+    return result instanceof Boolean && is.value() instanceof Collection && is.size() > was.size();
   }
 
   private Actor<?> nextInstance() {
@@ -162,8 +173,8 @@ final class InstanceFields {
       if ((value instanceof Map || value instanceof Collection) && value.getClass().getClassLoader() != null) {
         return new Seen(field, value, 0, 0); // a library's class may ask another machine for its items
       }
-      return new Seen(field, value, value instanceof Map<?, ?> map ? map.size() : 0,
-          ObjectContents.sample(value, ITEMS));
+      return new Seen(field, value, value instanceof Map<?, ?> map ? map.size()
+          : value instanceof Collection<?> items ? items.size() : 0, ObjectContents.sample(value, ITEMS));
     } catch (IllegalAccessException | RuntimeException changedMeanwhile) { // by another thread that shares it
       return new Seen(field, value, 0, 0);
     }

@@ -1,15 +1,19 @@
 package io.holdfast.actor;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
+import io.holdfast.model.OperationModel;
 import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.UserObject;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Who;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -23,13 +27,15 @@ final class RunningOperation {
   /** The type of the error of a message or a reminder that was aborted. */
   static final String ABORTED = "Aborted";
   private static final int MOST_NAMED = 3;
+  private static final OperationModel WHO = ObjectOperations.MODEL.operation("who");
 
   final LoadedActor home;
   final Call call;
   final long beganMs;
   WorkerTurn inWorker; // null if the code is in the host
-  boolean isLogged;
+  volatile boolean isLogged;
   volatile boolean isOver;
+  private boolean isAborted; // guarded by this; while its loop was blocked
   private Promise<Object> outcome; // null until it is awaited
   private Clock.Timer limit;
 
@@ -44,31 +50,56 @@ final class RunningOperation {
     outcome = Promise.promise();
     ofCode.onComplete(result -> outcome.tryComplete(result), outcome::tryFail);
     if (inWorker == null) { // else the time counts from when a worker takes it, which only the pool knows
-      limit = home.code().timeLimitMs().map(ms -> home.clock().after(ms, () -> outcome.tryFail(new Timeout(call
-          + " took longer than " + ms + " ms, the time limit of its class, and had no effect; make it faster, or raise "
-          + "the limit")))).orElse(null);
+      limit = home.code().timeLimitMs().map(ms -> home.clock().after(ms, () -> outcome.tryFail(tooLate(ms))))
+          .orElse(null);
     }
     home.cell.shard.stalls().add(this);
     return outcome.future();
   }
 
-  /** @return false if it has just finished */
-  boolean abort() {
+  private Timeout tooLate(long limitMs) {
+    return new Timeout(call + " took longer than " + limitMs + " ms, the time limit of its class, and had no effect; "
+        + "make it faster, or raise the limit");
+  }
+
+  private HoldfastException aborted() {
     String why = call + " was aborted by an operator, and had no effect";
     boolean isOfClient = !(call instanceof ReminderCall) && !Caller.isOfMessages(call.caller().session());
-    boolean hasEnded = outcome.tryFail(isOfClient ? new Cancelled(why) : new Failed(ABORTED, why)); // or it is repeated
+    return isOfClient ? new Cancelled(why) : new Failed(ABORTED, why); // or it is repeated
+  }
+
+  /** @return false if it has just finished */
+  boolean abort() {
+    boolean hasEnded = outcome != null && outcome.tryFail(aborted());
     if (hasEnded && inWorker != null) {
       inWorker.abandon();
     }
     return hasEnded;
   }
 
-  void end() {
+  /** As {@link #abort}, from any thread. It ends when its loop runs again. */
+  boolean abortBlocked() {
+    synchronized (this) {
+      if (isOver) {
+        return false;
+      }
+      isAborted = true;
+    }
+    home.run(this::abort);
+    return true;
+  }
+
+  /** @return why it must have no effect although its code has succeeded: that has blocked the loop. Else null */
+  synchronized HoldfastException end() {
     isOver = true;
-    home.cell.shard.stalls().remove(this);
+    if (outcome != null) {
+      home.cell.shard.stalls().remove(this);
+    }
     if (limit != null) {
       limit.stop();
     }
+    Long limitMs = inWorker == null ? home.code().timeLimitMs().orElse(null) : null;
+    return isAborted ? aborted() : limitMs != null && ageMs() > limitMs ? tooLate(limitMs) : null;
   }
 
   // ---------------------------------------------------------------- for the operator
@@ -83,8 +114,16 @@ final class RunningOperation {
     return call.operation() + (inWorker == null ? "" : inWorker.where());
   }
 
+  /** Answers {@code who} or {@code describe} on any thread, with what can be known while the loop is blocked. */
+  void answerBlocked(Call question) {
+    String label = call.operation() + ", whose event loop is blocked";
+    question.succeed(question.operation().equals(WHO.name()) ? WHO.resultValue(who(label, 1, Stream.empty()))
+        : DictValue.of("name", home.name(), "type", home.cell.counts.type, "incarnation", home.cell.incarnation,
+            "options", ActorTable.NO_OPTIONS, "key", home.key(), "running", label, "running_ms", ageMs()));
+  }
+
   /** @param queued the calls behind it */
-  Who who(int most, Stream<UserObject.Queued> queued) {
+  Who who(String label, int most, Stream<UserObject.Queued> queued) {
     long nowMs = home.clock().nowMs();
     List<Who.Waits> waiting = new ArrayList<>();
     int[] all = {0};
@@ -98,7 +137,7 @@ final class RunningOperation {
                 Optional.of(its.deadlineMs()).filter(ms -> ms != Call.NO_DEADLINE).map(ms -> ms - nowMs)));
           }
         });
-    return new Who(List.of(new Who.Holds("", label(), "", Who.OPERATION, 1, nowMs - beganMs, Optional.empty(),
+    return new Who(List.of(new Who.Holds("", label, "", Who.OPERATION, 1, nowMs - beganMs, Optional.empty(),
         Optional.empty(), Optional.empty())), 1, waiting, all[0]);
   }
 

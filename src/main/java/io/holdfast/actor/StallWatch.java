@@ -24,36 +24,41 @@ final class StallWatch {
   private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
   /** Of each type, in the overview, and in the log at a time. */
   private static final int MOST_SHOWN = 3;
+  private static final long NEVER = Long.MAX_VALUE;
 
   /** The operation whose code has the loop now; null for none. */
   volatile RunningOperation onLoop;
   private final Loop loop;
-  private final Set<RunningOperation> awaited = new LinkedHashSet<>(); // the eldest first
+  private final Set<RunningOperation> awaited = new LinkedHashSet<>(); // the eldest first; changed under its lock
   private volatile Map<RunningOperation, Stall> shown = Map.of();
-  private boolean hasTimer;
+  private volatile long lookMs = NEVER; // when the timer is due
 
   StallWatch(Loop loop) {
     this.loop = loop;
   }
 
   void add(RunningOperation operation) {
-    awaited.add(operation);
+    synchronized (awaited) {
+      awaited.add(operation);
+    }
     lookLater();
   }
 
   void remove(RunningOperation operation) {
-    awaited.remove(operation);
+    synchronized (awaited) {
+      awaited.remove(operation);
+    }
   }
 
   private void lookLater() {
-    if (!hasTimer && !awaited.isEmpty()) {
-      hasTimer = true;
+    if (lookMs == NEVER && !awaited.isEmpty()) {
+      lookMs = loop.nowMs() + NOTABLE_MS;
       loop.after(NOTABLE_MS, this::look);
     }
   }
 
   private void look() {
-    hasTimer = false;
+    lookMs = NEVER;
     Map<RunningOperation, Stall> now = new LinkedHashMap<>();
     Map<String, Integer> ofType = new HashMap<>();
     Map<String, Integer> news = new TreeMap<>();
@@ -71,8 +76,7 @@ final class StallWatch {
       if (ageMs >= Stall.STUCK_MS && !operation.isLogged) {
         operation.isLogged = true;
         if (news.merge(type, 1, Integer::sum) <= MOST_SHOWN) {
-          log.warn("'{}' has stood still for {}. {}", FailureLog.plain(operation.home.name()), Ages.text(ageMs),
-              FailureLog.plain(operation.stall().text()));
+          warn(operation, operation.stall().text());
         }
       }
     }
@@ -85,6 +89,29 @@ final class StallWatch {
     lookLater();
   }
 
+  private static void warn(RunningOperation operation, String text) {
+    log.warn("'{}' has stood still for {}. {}", FailureLog.plain(operation.home.name()), Ages.text(operation.ageMs()),
+        FailureLog.plain(text));
+  }
+
+  /**
+   * The operations that have begun, if the loop is blocked; else none. A callback of any that is awaited may be what
+   * blocks it, and only the late timer shows that. Callable from any thread.
+   */
+  List<RunningOperation> blocked() {
+    List<RunningOperation> all = new ArrayList<>(0);
+    RunningOperation blocking = onLoop;
+    if (blocking != null && blocking.ageMs() >= NOTABLE_MS) {
+      all.add(blocking);
+    }
+    if (lookMs <= loop.nowMs() - NOTABLE_MS) {
+      synchronized (awaited) {
+        all.addAll(awaited);
+      }
+    }
+    return all;
+  }
+
   /** Callable from any thread, also while the loop is blocked. */
   List<Stall> stalls() {
     List<Stall> all = new ArrayList<>();
@@ -93,12 +120,18 @@ final class StallWatch {
         all.add(new Stall(stall.actor(), operation.ageMs(), stall.text(), stall.waits()));
       }
     });
-    RunningOperation blocking = onLoop;
-    if (blocking != null && blocking.ageMs() >= NOTABLE_MS) {
-      all.add(new Stall(blocking.home.name(), blocking.ageMs(), "Its operation " + blocking.call.operation()
-          + " blocks an event loop, and with it other actors. Only a restart of the host ends it. Let it return the "
-          + "Future of vertx.executeBlocking.", 1));
-    }
+    blocked().stream().filter(one -> !shown.containsKey(one)).limit(MOST_SHOWN).forEach(one -> {
+      String text = "Its operation " + one.call.operation()
+          + (one == onLoop ? " blocks an event loop, and with it other actors."
+              : " has not finished, and its event loop is blocked, perhaps by one of its callbacks.")
+          + " After 'holdfast abort' it has no effect, but the loop stands until the code returns or the host restarts."
+          + " Run blocking code in vertx.executeBlocking.";
+      all.add(new Stall(one.home.name(), one.ageMs(), text, 1));
+      if (one.ageMs() >= Stall.STUCK_MS && !one.isLogged) { // the loop cannot
+        one.isLogged = true;
+        warn(one, text);
+      }
+    });
     return all;
   }
 }

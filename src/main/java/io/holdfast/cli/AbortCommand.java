@@ -29,6 +29,7 @@ final class AbortCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
+    client.diagnosing();
     return client.converse(terminal, objects -> objects.host().abortOperation(actor).map(operation -> {
       if (operation.isEmpty()) {
         terminal.say(TextTable.plain("'" + actor + "' runs no operation that began a second ago or earlier; 'holdfast "

@@ -80,6 +80,9 @@ final class CallCommand implements CliCommand {
     Arguments arguments = ArgumentText.arguments(texts, noOptions);
     Optional<Declaration> declared = create == null ? Optional.empty()
         : Optional.of(Declaration.ofObject(name, create, "--create"));
+    if (operation.equals("describe")) {
+      client.diagnosing();
+    }
     return client.converse(terminal, objects -> made(objects, declared).compose(made -> call(objects, arguments))
         .map(result -> print(terminal, result)).recover(failure -> Future.failedFuture(withAdvice(failure))));
   }

@@ -5,6 +5,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -22,6 +23,9 @@ final class ClientOptions {
    * could still take the next item, and the item would be lost.
    */
   private static final long LEASE_MS = 0;
+  /** An attempt to connect that fails after so long has met silence, and no refusal. */
+  private static final long SILENCE_NANOS = 4_000_000_000L;
+  private static final int ATTEMPTS_OF_DIAGNOSIS = 4;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -54,6 +58,16 @@ final class ClientOptions {
   private boolean json;
 
   private String data = "data";
+  private int attempts = 1;
+
+  /**
+   * For a command that looks at a host in trouble. A user's code may block one of its event loops, and they take new
+   * connections in turn. So a connection that gets no answer is followed by another.
+   */
+  ClientOptions diagnosing() {
+    attempts = ATTEMPTS_OF_DIAGNOSIS;
+    return this;
+  }
 
   /** Says where the host keeps its key, unless an option or a variable gives one. */
   ClientOptions ofHostIn(String directory) {
@@ -101,7 +115,7 @@ final class ClientOptions {
           terminal.resolve(certificateKey).toString());
     }
     Vertx vertx = Vertx.vertx(CommandLoop.options());
-    return SharedObjects.connect(vertx, address)
+    return connect(vertx, address, attempts)
         .recover(failure -> Future.failedFuture(new NoConnection(failure instanceof Denied
             ? host + " denies this client: " + failure.getMessage() + " (" + key + "; give the "
                 + (user == null ? "host's" : "user's") + " key file with --authkey-file)"
@@ -111,6 +125,13 @@ final class ClientOptions {
         .eventually(vertx::close)
         .recover(failure -> failure instanceof HoldfastException refused
             ? Future.succeededFuture(say(terminal, refused)) : Future.failedFuture(failure));
+  }
+
+  private static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address, int attempts) {
+    long began = System.nanoTime();
+    return SharedObjects.connect(vertx, address).recover(failure ->
+        attempts > 1 && failure instanceof Unavailable && System.nanoTime() - began > SILENCE_NANOS
+            ? connect(vertx, address, attempts - 1) : Future.failedFuture(failure));
   }
 
   private int say(Terminal terminal, HoldfastException failure) {

@@ -63,7 +63,7 @@ final class TopCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    return client.converse(terminal, (vertx, objects) -> {
+    return client.diagnosing().converse(terminal, (vertx, objects) -> {
       Promise<Integer> done = Promise.promise();
       show(terminal, vertx, objects, done);
       return done.future();

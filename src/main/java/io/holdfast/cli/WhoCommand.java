@@ -44,7 +44,7 @@ final class WhoCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    return client.converse(terminal, objects -> ask(objects)
+    return client.diagnosing().converse(terminal, objects -> ask(objects)
         .compose(first -> hasUnnamed((Who) WHO.resultObject(first)) ? askWithNames(objects)
             : Future.succeededFuture(first))
         .map(value -> {

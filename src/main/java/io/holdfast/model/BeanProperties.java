@@ -154,7 +154,10 @@ final class BeanProperties extends NopAnnotationIntrospector {
 
   /** What JSON has no token for is in the buffer as it is. */
   static void write(TokenBuffer out, Value value) throws IOException {
-    if (value instanceof DictValue dict && dict.entries().keySet().stream().allMatch(StringValue.class::isInstance)) {
+    if (SortedParts.isMarked(value)) { // it is known by its identity
+      out.writeEmbeddedObject(value);
+    } else if (value instanceof DictValue dict
+        && dict.entries().keySet().stream().allMatch(StringValue.class::isInstance)) {
       out.writeStartObject();
       for (Map.Entry<Value, Value> entry : dict.entries().entrySet()) {
         out.writeFieldName(((StringValue) entry.getKey()).value());

@@ -43,8 +43,8 @@ final class CollectionConversions {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Collection<Object> made = (Collection<Object>) empty.get();
       JavaValues.items(value).forEach(each -> made.add(item.toJava(each)));
-      return made;
-    }, Set.class.isAssignableFrom(type) ? objects -> set((Set<?>) objects, item)
+      return SortedParts.restore(value, made, type);
+    }, Set.class.isAssignableFrom(type) ? objects -> SortedParts.note(objects, set((Set<?>) objects, item))
         : objects -> list((Iterable<?>) objects, item));
   }
 
@@ -72,7 +72,7 @@ final class CollectionConversions {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Map<Object, Object> made = (Map<Object, Object>) empty.get();
       ((DictValue) value).entries().forEach((k, v) -> made.put(key.toJava(k), item.toJava(v)));
-      return made;
+      return SortedParts.restore(value, made, type);
     }, map -> {
       Map<Value, Value> entries = new LinkedHashMap<>(((Map<?, ?>) map).size() * 4 / 3 + 1);
       ((Map<?, ?>) map).forEach((k, v) -> {
@@ -80,7 +80,7 @@ final class CollectionConversions {
           throw new IllegalArgumentException("two keys of a map are equal as values: " + key.toKey(k));
         }
       });
-      return new DictValue(entries);
+      return SortedParts.note(map, new DictValue(entries));
     });
   }
 

@@ -46,7 +46,7 @@ final class CollectionRules {
     if (original instanceof LinkedHashMap<?, ?> map) {
       return isInAccessOrder(map) && !(copy instanceof LinkedHashMap<?, ?> other && isInAccessOrder(other))
           ? "its access order" : lostWithClass(original, copy);
-    } else if (!isSame(comparator(original), comparator(copy))) {
+    } else if (!isSame(comparator(original), comparator(copy)) && !SortedParts.hadComparator(copy)) {
       return "its comparator";
     } else if (isByPriority(original) && !isByPriority(copy)) {
       return "its order by priority";
@@ -89,7 +89,7 @@ final class CollectionRules {
         ? queue.remainingCapacity() + queue.size() : Integer.MAX_VALUE;
   }
 
-  private static Comparator<?> comparator(Object items) {
+  static Comparator<?> comparator(Object items) {
     Comparator<?> order = items instanceof SortedSet<?> set ? set.comparator()
         : items instanceof SortedMap<?, ?> map ? map.comparator()
         : items instanceof PriorityQueue<?> queue ? queue.comparator()

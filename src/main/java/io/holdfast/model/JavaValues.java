@@ -89,13 +89,13 @@ public final class JavaValues {
     if (value instanceof DictValue dict) {
       Map<Object, Object> entries = new LinkedHashMap<>();
       dict.entries().forEach((key, item) -> entries.put(toJava(key), toJava(item)));
-      return entries;
+      return SortedParts.restore(value, entries, Object.class);
     }
     if (value instanceof ListValue list) {
       return all(list.items(), new ArrayList<>(list.items().size()));
     }
     if (value instanceof SetValue set && !set.frozen()) {
-      return all(set.members(), new LinkedHashSet<>());
+      return SortedParts.restore(value, all(set.members(), new LinkedHashSet<>()), Object.class);
     }
     return scalar(value);
   }

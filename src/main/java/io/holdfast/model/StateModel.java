@@ -40,18 +40,23 @@ public final class StateModel {
   private final Class<?> recordClass;
   private final Conversion shape;
   private final boolean showsChanges;
+  private final boolean isImmutable;
   private final boolean upgrades;
+  private final boolean isOfActor;
 
-  private StateModel(Class<?> type, Class<?> record, long version) {
+  private StateModel(Class<?> type, Class<?> record, long version, boolean isOfActor) {
     if (version < 1) {
       throw new IllegalArgumentException(type.getName() + " is marked @StateVersion(" + version
           + "); versions start at 1");
     }
     this.type = type;
     this.version = version;
+    this.isOfActor = isOfActor;
     recordClass = record;
     shape = shapeOf(record);
     showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
+    isImmutable = ClassFields.isFlat(record)
+        && Arrays.stream(record.getRecordComponents()).noneMatch(component -> component.getType().isArray());
     upgrades = Arrays.stream(type.getMethods())
         .anyMatch(method -> isUpgrade(method) && method.getDeclaringClass() != StateForm.class);
   }
@@ -76,7 +81,7 @@ public final class StateModel {
       throw new IllegalArgumentException(type.getName() + " implements StateForm but has no version; mark it "
           + "@StateVersion(1)");
     }
-    return new StateModel(type, recordOf(type), version.value());
+    return new StateModel(type, recordOf(type), version.value(), false);
   }
 
   /**
@@ -86,7 +91,7 @@ public final class StateModel {
    */
   public static StateModel ofActor(Class<?> type, Class<?> record) {
     StateVersion version = type.getAnnotation(StateVersion.class);
-    return new StateModel(type, record, version == null ? 1 : version.value());
+    return new StateModel(type, record, version == null ? 1 : version.value(), true);
   }
 
   private static Class<?> recordOf(Class<?> type) {
@@ -166,17 +171,23 @@ public final class StateModel {
   public static final class Written {
     private final DictValue parts;
     private final byte[] json; // to compare states: 1 and 1.0 are equal values, but different states
+    private final SortedParts sorted;
     private Object state;
+    private Object spare; // read from the parts, and given to nobody yet; null if there is none
     private boolean isOfCall; // a call has left it. Otherwise it was there before, and must open whatever it lacks
     private StateForm<Record> owner; // null unless it is of a plain class
     private Set<Loss> standing = Set.of(); // no call has made these. They do no harm until the state is stored
     private Set<Loss> excused = Set.of(); // these do no harm even then
 
-    private Written(Object state, DictValue parts) {
+    private Written(Object state, DictValue parts, SortedParts sorted, byte[] json) {
       this.state = state;
       this.parts = parts;
-      // nested as deep as in its fact, so that the limit on nesting is met here
-      json = ValueJson.toBytes(new ListValue(List.of(Value.list(parts))));
+      this.sorted = sorted;
+      this.json = json;
+    }
+
+    public SortedParts sorted() {
+      return sorted;
     }
 
     public DictValue parts() {
@@ -189,7 +200,7 @@ public final class StateModel {
     }
 
     public boolean isSameAs(Written other) {
-      return other != null && Arrays.equals(json, other.json);
+      return other != null && Arrays.equals(json, other.json) && sorted.equals(other.sorted);
     }
   }
 
@@ -203,13 +214,50 @@ public final class StateModel {
     Written written = convert(source);
     if (!showsChanges) {
       try {
-        written.standing = CopyCheck.between(written.state, shape.toJava(written.parts)).losses();
+        written.standing = CopyCheck.between(written.state, copyOf(written)).losses();
         written.excused = written.standing.stream().filter(loss -> loss.kind() == Kind.MARKED).collect(toSet());
       } catch (RuntimeException | StackOverflowError unreadable) {
         written.standing = null; // it can still be used, and requireStorable refuses it
       }
     }
     return written;
+  }
+
+  /**
+   * As {@link #write(Supplier)}, of the first state of an actor. All actors may have got the same record, from a
+   * constant. So each goes on with a copy, if that is the same.
+   */
+  public Written writeFirst(Supplier<?> source) {
+    Written first = write(source);
+    if (showsChanges && !isImmutable) {
+      try {
+        Object copy = copyOf(first);
+        CopyCheck check = CopyCheck.between(first.state, copy);
+        first.state = check.losses().isEmpty() && !check.widens() ? copy : first.state;
+      } catch (RuntimeException | StackOverflowError unreadable) {
+        return first; // it can still be used, and requireStorable refuses it
+      }
+    }
+    return first;
+  }
+
+  /**
+   * The same state for the next operation, in a record that no earlier one can reach: a callback that has outlived its
+   * operation may still change a list that it took from the state.
+   *
+   * @param isStored whether the journal has it in this form
+   * @return null if the state has to be loaded anew
+   */
+  public Written forNext(Written last, boolean isStored) {
+    if (isImmutable) {
+      return last;
+    }
+    return isStored && showsChanges
+        ? new Written(last.spare != null ? last.spare : copyOf(last), last.parts, last.sorted, last.json) : null;
+  }
+
+  private Object copyOf(Written written) {
+    return written.sorted.toJava(shape, written.parts);
   }
 
   /**
@@ -235,8 +283,12 @@ public final class StateModel {
       Object state = source.get();
       if (state == null) {
         throw new IllegalStateException("it is null");
-      } else if (shape.toValue(state) instanceof DictValue parts) {
-        return new Written(state, parts);
+      }
+      SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, state)
+          : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE);
+      if (noted.value() instanceof DictValue parts) {
+        // nested as deep as in its fact, so that the limit on nesting is met here
+        return new Written(state, parts, noted.sorted(), ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
       }
       throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
     } catch (RuntimeException | Error e) {
@@ -268,7 +320,7 @@ public final class StateModel {
 
   private void requireComesBack(Written written, Set<Loss> harmless) {
     try {
-      Object copy = shape.toJava(written.parts);
+      Object copy = copyOf(written);
       if (!written.isOfCall) {
         return;
       }
@@ -281,6 +333,8 @@ public final class StateModel {
         }
       } else if (check.widens()) {
         written.state = copy;
+      } else if (isOfActor) {
+        written.spare = copy;
       }
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
@@ -324,8 +378,13 @@ public final class StateModel {
    * @throws Unavailable when this class cannot take the state. Another version of it can, so nothing is lost
    */
   public void read(long keptVersion, DictValue parts, Upgrade upgrade, Consumer<Object> taker) {
+    read(keptVersion, parts, SortedParts.NONE, upgrade, taker);
+  }
+
+  /** The same, of an actor. */
+  public void read(long keptVersion, DictValue parts, SortedParts sorted, Upgrade upgrade, Consumer<Object> taker) {
     try {
-      taker.accept(record(keptVersion, parts, upgrade));
+      taker.accept(record(keptVersion, parts, sorted, upgrade));
     } catch (RuntimeException | Error e) { // of the class, too
       throw new Unavailable(cannotTake(keptVersion, reason(e)));
     }
@@ -341,7 +400,7 @@ public final class StateModel {
         + ": " + why + ". The kept state is unchanged";
   }
 
-  private Object record(long keptVersion, DictValue parts, Upgrade upgrade) {
+  private Object record(long keptVersion, DictValue parts, SortedParts sorted, Upgrade upgrade) {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
@@ -349,7 +408,7 @@ public final class StateModel {
         throw new IllegalStateException("its record does not have the component " + name + "; run the class that has "
             + "it, or raise @StateVersion and implement upgrade()");
       });
-      return shape.toJava(parts);
+      return sorted.toJava(shape, parts);
     }
     Object state = upgrade.convert(keptVersion, plain(parts));
     if (state == null) {

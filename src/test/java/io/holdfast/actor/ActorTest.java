@@ -162,6 +162,19 @@ class ActorTest extends Steps {
     assertThat(notes()).containsExactly("next");
   }
 
+  @Test
+  void norIsOneOfAnOperationThatHasReturnedAValueOrChangedTheState() {
+    List<List<Object>> leaked = new ArrayList<>();
+    run(actor -> actor.note("first").map(leaked.add(actor.state().notes())));
+    run(actor -> Future.succeededFuture(leaked.add(actor.state().notes())));
+    leaked.forEach(list -> list.add("between two operations"));
+    Promise<Void> slow = Promise.promise();
+    run(actor -> slow.future().compose(done -> actor.note("the next sees " + actor.state().notes().size())));
+    leaked.forEach(list -> list.add("during the next"));
+    slow.complete();
+    assertThat(notes()).containsExactly("first", "the next sees 1");
+  }
+
   /** The first call leaves a callback behind, and the second waits for what that waits for. */
   static final class HandlingActor extends CachingActor {
     private final Map<String, Supplier<Future<Integer>>> handlers = Map.of("count", this::handle);

@@ -55,6 +55,38 @@ class StallsTest extends Steps {
         .extracting(Stall::text).asString().contains("run blocks an event loop")).await();
   }
 
+  @Test
+  void itCanBeAbortedAndThenHasNoEffect() {
+    Future<Object> blocking = let(actor -> {
+      actor.note("lost");
+      kit.advance(Duration.ofSeconds(2)).abort();
+    });
+    assertThat(blocking.cause()).isInstanceOf(Cancelled.class).hasMessageContaining("aborted");
+    assertThat(notes()).isEmpty();
+  }
+
+  @TimeLimit(5)
+  static final class BlockingActor extends SlowActor {
+    private final Runnable block;
+
+    BlockingActor(Runnable block) {
+      this.block = block;
+    }
+
+    @Override
+    public Future<Void> hang() {
+      setState(new ActorTest.Count(1));
+      block.run();
+      return Future.succeededFuture();
+    }
+  }
+
+  @Test
+  void norHasOneThatBlocksBeyondItsTimeLimit() {
+    kit.restart(Actors.of(BlockingActor.class, () -> new BlockingActor(() -> kit.advance(Duration.ofSeconds(6)))));
+    assertThat(kit.actor(Slow.class, "1").hang().cause()).isInstanceOf(HoldfastException.Timeout.class);
+  }
+
   @SharedType("slow")
   interface Slow {
     Future<Void> hang();

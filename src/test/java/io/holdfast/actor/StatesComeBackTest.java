@@ -246,6 +246,13 @@ class StatesComeBackTest {
   }
 
   @Test
+  void aFieldThatOnlyCountsBesideTheWorkOfAnOperationMayChange() {
+    assertThat(run(actor -> actor.put(Things.of(new TreeSet<>())).map(++actor.count).result()).cause()).isNull();
+    kit.restart();
+    assertThat(run(actor -> actor.count++ < 0 ? null : "a result").result()).isEqualTo("a result");
+  }
+
+  @Test
   void aCacheAndWhatTheFactoryGivesMayChange() {
     assertThat(run(actor -> ++actor.marked).result()).isEqualTo(1L);
     assertThat(run(actor -> actor.prices.computeIfAbsent("tea", String::length)).result()).isEqualTo(3L);

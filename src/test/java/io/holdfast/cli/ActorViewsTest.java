@@ -21,8 +21,10 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,6 +154,20 @@ class ActorViewsTest {
     makeStock(2);
     await(host.vertx().undeploy(deployment));
     assertThat(topWith("stock").get(2)).startsWith("NO CLASS: The 2 actors of the type stock are unavailable");
+  }
+
+  /** As at a host with a blocked event loop. The second connection is closed at once, which ends the command. */
+  @Test
+  void whoConnectsAgainIfItsFirstConnectionGetsNoAnswer() throws Exception {
+    AtomicInteger connections = new AtomicInteger();
+    int port = await(host.vertx().createNetServer().connectHandler(socket -> {
+      if (connections.incrementAndGet() > 1) {
+        socket.close();
+      }
+    }).listen(0, "127.0.0.1")).actualPort();
+    CommandRun.run(directory, Map.of(AuthKey.VARIABLE, "a key for nobody"), "who", "cart/1", "--at",
+        "127.0.0.1:" + port);
+    assertThat(connections).hasValue(2);
   }
 
   @Test

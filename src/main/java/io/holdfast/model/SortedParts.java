@@ -1,0 +1,206 @@
+package io.holdfast.model;
+
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.Value;
+import java.text.Collator;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Which maps and sets of an actor's state were sorted. Neither their values nor a field of the type {@code Map} or
+ * {@code Set} tell that. Each number is a place among the dicts, lists and sets of the state, in the order of its text.
+ *
+ * @param natural these come back as a {@code TreeMap} or {@code TreeSet}
+ * @param compared these had a comparator, which is code. They come back in their order, and refuse new members
+ */
+@ApiStatus.Internal
+public record SortedParts(List<Integer> natural, List<Integer> compared) {
+  public static final SortedParts NONE = new SortedParts(List.of(), List.of());
+  /** While a state is converted: its sorted values, and whether in natural order. Jackson hands on no argument. */
+  private static final ThreadLocal<Map<Value, Boolean>> MARKS = new ThreadLocal<>();
+
+  /** A value, and what was sorted in it. */
+  record Noted(Value value, SortedParts sorted) {
+  }
+
+  static Noted toValue(Conversion conversion, Object state) {
+    Map<Value, Boolean> marks = new IdentityHashMap<>(2);
+    Value value = with(marks, () -> conversion.toValue(state));
+    if (marks.isEmpty()) {
+      return new Noted(value, NONE);
+    }
+    SortedParts sorted = new SortedParts(new ArrayList<>(), new ArrayList<>());
+    walk(value, 0, (part, place) -> {
+      if (marks.containsKey(part)) {
+        (marks.get(part) ? sorted.natural : sorted.compared).add(place);
+      }
+    });
+    return new Noted(value, sorted);
+  }
+
+  Object toJava(Conversion conversion, Value state) {
+    if (!equals(NONE)) {
+      List<Value> parts = new ArrayList<>();
+      walk(state, 0, (part, place) -> parts.add(part));
+      try {
+        Map<Value, Boolean> marks = new IdentityHashMap<>();
+        natural.forEach(place -> marks.put(parts.get(place), true));
+        compared.forEach(place -> marks.put(parts.get(place), false));
+        return with(marks, () -> conversion.toJava(state));
+      } catch (RuntimeException unsorted) { // a later class may have keys without an order, and the state must open
+        return conversion.toJava(state);
+      }
+    }
+    return conversion.toJava(state);
+  }
+
+  private static <T> T with(Map<Value, Boolean> marks, Supplier<T> conversion) {
+    Map<Value, Boolean> outer = MARKS.get();
+    MARKS.set(marks);
+    try {
+      return conversion.get();
+    } finally {
+      MARKS.set(outer);
+    }
+  }
+
+  /** @return the next place */
+  private static int walk(Value value, int place, BiConsumer<Value, Integer> visitor) {
+    Iterable<Value> inner = value instanceof DictValue dict ? dict.entries().values()
+        : value instanceof ListValue list ? list.items() : value instanceof SetValue ? List.of() : null;
+    if (inner == null) {
+      return place;
+    }
+    visitor.accept(value, place);
+    int next = place + 1;
+    for (Value each : inner) {
+      next = walk(each, next, visitor);
+    }
+    return next;
+  }
+
+  // ---------------------------------------------------------------- for conversions
+
+  /** @return the value, which is that of this map or set */
+  static Value note(Object items, Value value) {
+    boolean isSorted = items instanceof SortedMap || items instanceof SortedSet || hadComparator(items);
+    Map<Value, Boolean> marks = isSorted ? MARKS.get() : null;
+    if (marks != null) {
+      Comparator<?> order = CollectionRules.comparator(items);
+      if (order != String.CASE_INSENSITIVE_ORDER && !(order instanceof Collator)) { // these also change what is found
+        marks.put(value, order == null && !hadComparator(items));
+      }
+    }
+    return value;
+  }
+
+  static boolean isMarked(Value value) {
+    return markOf(value) != null;
+  }
+
+  /** @param made of the value, for a place of the declared type */
+  static Object restore(Value value, Object made, Class<?> declared) {
+    Boolean isNatural = markOf(value);
+    if (isNatural == null) {
+      return made;
+    }
+    Object sorted = made instanceof LinkedHashMap<?, ?> map ? isNatural ? new TreeMap<>(map) : new ComparedMap<>(map)
+        : made instanceof LinkedHashSet<?> set ? isNatural ? new TreeSet<>(set) : new ComparedSet<>(set) : made;
+    return declared.isInstance(sorted) ? sorted : made;
+  }
+
+  private static Boolean markOf(Value value) {
+    Map<Value, Boolean> marks = MARKS.get();
+    return marks == null ? null : marks.get(value);
+  }
+
+  static boolean hadComparator(Object items) {
+    return items instanceof ComparedMap || items instanceof ComparedSet;
+  }
+
+  private static IllegalStateException lacksComparator() {
+    return new IllegalStateException("a map or set of the state had a comparator, which is not stored, so it cannot "
+        + "sort a new member; copy it into a new sorted one and give that to setState(), or let the record's "
+        + "constructor build it");
+  }
+
+  private static final class ComparedMap<K, V> extends AbstractMap<K, V> {
+    private final Map<K, V> entries;
+
+    ComparedMap(Map<K, V> entries) {
+      this.entries = entries;
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+      return entries.entrySet();
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+      return entries.containsKey(key);
+    }
+
+    @Override
+    public V get(Object key) {
+      return entries.get(key);
+    }
+
+    @Override
+    public V put(K key, V value) {
+      if (!containsKey(key)) {
+        throw lacksComparator();
+      }
+      return entries.put(key, value);
+    }
+  }
+
+  private static final class ComparedSet<E> extends AbstractSet<E> {
+    private final Set<E> members;
+
+    ComparedSet(Set<E> members) {
+      this.members = members;
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+      return members.iterator();
+    }
+
+    @Override
+    public int size() {
+      return members.size();
+    }
+
+    @Override
+    public boolean contains(Object member) {
+      return members.contains(member);
+    }
+
+    @Override
+    public boolean add(E member) {
+      if (!contains(member)) {
+        throw lacksComparator();
+      }
+      return false;
+    }
+  }
+}
