@@ -219,12 +219,26 @@ def written(types, awaitable):
     yield 'V = TypeVar("V")'
     options = {option["name"] for described in types["types"] for option in described["options"]}
     yield "TIME_OPTIONS = %s" % json.dumps(sorted(name[:-3] for name in options if name.endswith("_ms")))
+    if not awaitable:
+        yield from parameters(types)
     for name, key in (("ObjectOperations", "every_object"), ("HostOperations", "host")):
         yield from class_of(name, types[key], base, types[key]["operations"], taken.get(name, set()), awaitable)
     for described in types["types"]:
         name = class_name(described["name"])
         yield from class_of(name, described, "ObjectOperations", described["operations"], taken.get(name, set()),
                             awaitable)
+
+
+def parameters(types):
+    """For each name of an operation, the parameters that it has in any type."""
+    names = {}
+    for described in (*types["types"], types["every_object"]):
+        for operation in described["operations"]:
+            names.setdefault(operation["name"], set()).update(each["name"] for each in operation["parameters"])
+    pairs = " ".join("%s.%s" % (op, name) for op in sorted(names) for name in sorted(names[op]))
+    yield 'PARAMETERS = frozenset("""'
+    yield from textwrap.wrap(pairs, WIDTH)
+    yield '""".split())'
 
 
 def text(lines):

@@ -1,21 +1,26 @@
-"""Refuses the changes that no state would keep: of attributes without an annotation, and after the end of a call."""
+"""Refuses the changes that no state would keep: of attributes without an annotation, and after the end of a call.
+Warns of those that a right program may make, too."""
 import collections
+import contextlib
 import copyreg
 import dataclasses
 import enum
 import functools
+import inspect
 import itertools
 import threading
 import types
 from typing import Any, Dict, Iterator, List, NamedTuple, NoReturn, Optional, Set, Tuple
 
 from .actor_values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, converts, is_mutable
+from .outages import tell
 
 MOST_WATCHED = 500  # items of one attribute that every call compares
 THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too
 _DICTS = (dict, collections.defaultdict, collections.OrderedDict, collections.Counter)
 _MUTABLE = (*_DICTS, list, set, collections.deque, bytearray)
 _ABSENT = object()
+_OF_ACTOR = ("_type", "_version", "_methods", "_factory", "_holdfast_limit_ms", "_effects", "_abc_impl")
 
 
 class _Part(NamedTuple):
@@ -88,6 +93,12 @@ def _is_data(value: Any) -> bool:
     return kind in PLAIN or kind in _MUTABLE or converts(kind)
 
 
+def _is_own_object(kind: Any, value: Any) -> bool:
+    """Whether its class is an ordinary one from the package of this actor's. That of a library may do what it likes."""
+    return (str(type(value).__module__).partition(".")[0] == kind.__module__.partition(".")[0]
+            and type(getattr(value, "__dict__", None)) is dict and not _is_data(value))
+
+
 def _refusal(kind: Any, name: str) -> TypeError:
     return TypeError("the attribute '%s' of %s has changed, but it is not part of the state, so the change would be "
                      "lost. Keep it in an annotated attribute, and change that through self. If it is not meant to be "
@@ -105,6 +116,7 @@ class ClassWatch:
         self._running = self._changes = 0
         self._changed = ""
         self._calls: Dict[str, int] = collections.Counter()
+        self.warned: Set[str] = set()  # or found to need no warning
         self.slots = [name for base in self._bases for name, each in vars(base).items()
                       if isinstance(each, types.MemberDescriptorType)]
         self._save()
@@ -148,6 +160,19 @@ class ClassWatch:
                     else:
                         self._small += parts
 
+    def warn(self, about: str, text: str) -> None:
+        """Once for each subject."""
+        if about not in self.warned:
+            self.warned.add(about)
+            tell("%s: %s", self._kind.__name__, text)
+
+    def unwatched(self) -> Dict[str, Any]:
+        """What the class has under a name with _, as a ClassVar, or in an object of the program's own."""
+        found = {label: value for base in reversed(self._bases) for name, member in list(vars(base).items())
+                 if not name.endswith("__") and (not self._is_watched(name) or _is_own_object(self._kind, member))
+                 for label, value in _values_of(name, member)}
+        return {name: value for name, value in found.items() if name not in _OF_ACTOR}
+
     def _is_watched(self, name: str) -> bool:
         """A name with _ and a ClassVar say that the program shares the attribute on purpose."""
         return not name.startswith("_") and (name in attributes(self._kind) or not any(
@@ -184,6 +209,7 @@ class ClassWatch:
 
 def _values_of(name: str, member: Any) -> Iterator[Any]:
     """With their names. A method keeps the defaults of its parameters."""
+    member = inspect.unwrap(member) if isinstance(member, types.FunctionType) else member
     if isinstance(member, types.FunctionType):
         by_position = member.__code__.co_varnames[:member.__code__.co_argcount]
         for parameter, value in itertools.chain(zip(reversed(by_position), reversed(member.__defaults__ or ())),
@@ -225,17 +251,65 @@ class InstanceWatch:
             if value is not before and _is_data(value) and (type(value) is not type(before) or value != before):
                 raise _refusal(self._kind, name)
         for part in self._parts:
-            if part.has_changed() and not self._outlives_the_call(part):
+            if part.has_changed() and not _outlives_the_call(self._kind, part):
                 raise _refusal(self._kind, part.name)
 
     def _others(self, members: Dict[str, Any]) -> Dict[str, Any]:
         state = attributes(self._kind)
         return {name: value for name, value in members.items() if name not in state and name[:1] != "_"}
 
-    def _outlives_the_call(self, part: _Part) -> bool:
-        """Whether the next instance gets it, too: such as a list in which a test collects mails."""
-        given = getattr((self._kind._factory or self._kind)(), part.name, None)
-        return any(each is part.live for each, _ in _collections_in(given))
+
+def _outlives_the_call(kind: Any, part: _Part) -> bool:
+    """Whether the next instance gets it, too: such as a list in which a test collects mails."""
+    given = getattr((kind._factory or kind)(), part.name, None)
+    return any(each is part.live for each, _ in _collections_in(_inside(kind, given)))
+
+
+def _inside(kind: Any, value: Any) -> Any:
+    return vars(value) if _is_own_object(kind, value) else value
+
+
+class CacheWatch:
+    """Watches the names with _, the ClassVars and the program's own objects. They may be caches, which nothing tells
+    from a slip, so a change of their data is only logged. A client or a logger of a library is no data."""
+
+    def __init__(self, actor: Any) -> None:
+        self._kind = type(actor)
+        self._before = self._values(members_of(actor))
+        self._parts: List[_Part] = []
+        for name, value in self._before.items():
+            with contextlib.suppress(RuntimeError):  # another call changes it just now
+                self._parts += _parts(name, _inside(self._kind, value), MOST_WATCHED)
+
+    def _values(self, members: Dict[str, Any]) -> Dict[str, Any]:
+        watch = watch_of(self._kind)
+        own = {name: value for name, value in members.items() if name not in _OF_ACTOR
+               and name not in attributes(self._kind) and (name[:1] == "_" or _is_own_object(self._kind, value))}
+        return {name: value for name, value in {**watch.unwatched(), **own}.items() if name not in watch.warned}
+
+    def check(self, members: Dict[str, Any]) -> None:
+        """@param members: of the instance, after the call"""
+        now = self._values(members)
+        names = [name for name, before in self._before.items()
+                 if now.get(name, before) is not before and _is_data(now[name])]
+        for part in self._parts:
+            if part.name not in watch_of(self._kind).warned and part.has_changed():
+                if part.name in members and _outlives_the_call(self._kind, part):
+                    watch_of(self._kind).warned.add(part.name)  # so that the factory is not asked again
+                names.append(part.name)
+        for name in names:
+            fate = "the next call does not get it" if name in members else "all its actors in this worker share it"
+            watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. That is right for "
+                                      "a cache. Keep anything else in an annotated attribute without _ or ClassVar"
+                                      % (name, fate))
+
+
+def warn_of_replaced(actor: Any, given: Dict[str, Any]) -> None:
+    """Call this when the actor has got its first state. @param given: its members before that"""
+    for name in attributes(type(actor)).keys() & given.keys():
+        if _is_data(given[name]) and given[name] != getattr(actor, name):
+            watch_of(type(actor)).warn(name, "__init__ sets '%s', but the state replaces that in each call. Give the "
+                                       "first value as the default in the class" % name)
 
 
 def refuse_late(*_: Any, **named: Any) -> NoReturn:

@@ -1,11 +1,12 @@
 """The call that a proxy of a built-in type would make, for `send` and `ask`."""
 import functools
 import inspect
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from . import proxies
-from ._operations import NamespaceOperations
+from ._operations import PARAMETERS, NamespaceOperations
 from .calls import collecting
+from .errors import NoSuchObject
 from .proxy import classes
 
 Call = Tuple[str, List[Any]]  # an operation, and its arguments by position
@@ -42,6 +43,27 @@ def by_signature(name: str, op: str, args: Tuple[Any, ...], named: Dict[str, Any
     returns None for a call that an operation can take as it is: one with all arguments by position, or all by name."""
     if not (args and named):
         return None
+    call = _of_any_type(name, op, args, named)
+    if call is None and _methods(op):
+        raise TypeError("the call of %s.%s fits no built-in type; use %s. For a class of your own, pass all arguments "
+                        "by position or all by name" % (name, op, " or ".join(sorted(
+                            {"%s(%s)" % (op, ", ".join(list(each.parameters)[1:])) for _, each in _methods(op)}))))
+    return call
+
+
+def by_type(name: str, op: str, named: Dict[str, Any], type_of: Callable[[str], Optional[str]]) -> Optional[Call]:
+    """For a call with only keywords, which no operation of a built-in type has. It is meant for a proxy or for a class
+    of the user, and only the host knows which. @return None if it goes as it is"""
+    if not _methods(op) or all("%s.%s" % (op, each) in PARAMETERS for each in named):
+        return None
+    try:
+        kind = classes.get(type_of(name) or "")
+    except NoSuchObject:  # the message waits for it
+        return _of_any_type(name, op, (), named)
+    return call_of(kind, op, (), named) if kind is not classes[""] and kind in dict(_methods(op)) else None
+
+
+def _of_any_type(name: str, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Optional[Call]:
     calls: List[Call] = []
     for kind, signature in _methods(op):
         try:
@@ -49,10 +71,6 @@ def by_signature(name: str, op: str, args: Tuple[Any, ...], named: Dict[str, Any
         except TypeError:
             continue
         calls.append(call_of(kind, op, args, named))
-    if not calls and _methods(op):
-        raise TypeError("the call of %s.%s fits no built-in type; use %s. For a class of your own, pass all arguments "
-                        "by position or all by name" % (name, op, " or ".join(sorted(
-                            {"%s(%s)" % (op, ", ".join(list(each.parameters)[1:])) for _, each in _methods(op)}))))
     if any(not _same(calls[0], each) for each in calls[1:]):
         raise TypeError("%s.%s means different calls for different types; name the type, as in "
                         "self.send(holdfast.proxies.Queue, %r)" % (name, op, name))

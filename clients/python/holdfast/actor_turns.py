@@ -5,7 +5,7 @@ import weakref
 from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Type
 
 from .actor_calls import Method, Mismatch, method_of
-from .actor_guards import InstanceWatch, freeze, members_of, watch_of
+from .actor_guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
 from .actor_names import actor_at, class_at
 from .actor_values import Writer, attributes, fill, from_state
 from .actors import Actor, Effects, Message, Take, split
@@ -76,12 +76,16 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if type(actor) is not kind or "_effects" in vars(actor):
         raise TypeError("the factory of %s must return a new instance of that class each time" % kind.__name__)
     effects = actor._effects = Effects(turn, ask, sent)
+    given = None if turn["version"] else members_of(actor)
     before = load(actor, turn["version"], turn["state"])
     if method is not None:
         args, named = method.received(args, named)
     shared = watch_of(kind)
     is_thorough = shared.is_thorough(name) or is_test
     own = InstanceWatch(actor, is_thorough)
+    caches = CacheWatch(actor) if is_thorough else None
+    if given and is_thorough:
+        warn_of_replaced(actor, given)
     begun = shared.begin(is_thorough)
     try:
         result = getattr(actor, name)(*args, **named)
@@ -97,6 +101,11 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if refusal is not None:
         raise refusal
     own.check(members)
+    if caches is not None:
+        caches.check(members)
+    if effects.unset:
+        shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
+                    "it as self.remind(name, when).method()" % (name, min(effects.unset)))
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     state = _changed(kind, values, _initial(kind) if effects.deleted else before)
     cancelled = [name for name in turn["reminders"] if name not in effects.due]

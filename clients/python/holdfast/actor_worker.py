@@ -15,15 +15,18 @@ from . import actor_turns
 from .actor_calls import Mismatch
 from .actor_links import BridgeLink, Link, ListenerLink, worker
 from .actor_names import defined
+from .actor_sends import by_type
 from .actors import Actor, Effects, Message
-from .errors import BY_CODE, Denied, Unavailable
+from .errors import BY_CODE, Denied, NoSuchObject, Unavailable
 from .outages import tell
 from .processes import forget, stop_at_exit
 from .protocol import Settings, addresses_of
+from .proxy import classes as proxy_classes
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
 MOST_SHARES = 8  # with more types, they share the threads of so many
 MOST_ASKING = 2_000  # each has a thread and a connection
+MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 # The host has understood the request and said no, or it could not be written. Another attempt would not help.
@@ -50,6 +53,7 @@ class ActorWorker:
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
         self._links: Set[Link] = set()
+        self._own_objects: Set[str] = set()  # not built in. They may be busy, so each is asked for its type only once
         self._stay = _Stay()
         self._closed = threading.Event()
         self._loop: Optional[asyncio.AbstractEventLoop] = None
@@ -216,7 +220,7 @@ class ActorWorker:
                     is_over = True
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
-                call("actor_sends", [message._asdict() for message in outcome.messages])
+                call("actor_sends", [message._asdict() for message in self._for_their_types(outcome, call)])
         except actor_turns.Unfit as unfit:
             answer = {"lacks": str(unfit)}
         except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
@@ -230,6 +234,28 @@ class ActorWorker:
         if troubles:
             raise troubles[0]
         return answer
+
+    def _for_their_types(self, outcome: actor_turns.Outcome, call: Callable[[str, Any], Any]) -> Iterator[Message]:
+        """The messages. This asks the host, so it is not done in the method, which may run on the event loop."""
+        replies: Dict[str, Dict[str, Any]] = {}
+
+        def type_of(name: str) -> Optional[str]:
+            if name not in replies and name not in self._own_objects:
+                with contextlib.suppress(Denied):  # then its user has to name the type
+                    replies[name] = call("actor_asks", Message(name, "describe", [])._asdict())
+            reply = replies.get(name, {})
+            if reply.get("code") == NoSuchObject.__name__:
+                raise NoSuchObject(name)
+            details = reply.get("result") or {}
+            found: Optional[str] = None if "reminders" in details else details.get("type")  # an actor may be a "queue"
+            if not reply.get("code") and found not in proxy_classes and len(self._own_objects) < MOST_OWN_OBJECTS:
+                self._own_objects.add(name)
+            return found
+
+        for message, to_actor in zip(outcome.messages, (outcome.effects or {})["to_actors"]):
+            is_open = not to_actor and isinstance(message.args, dict)
+            of_proxy = by_type(message.object, message.op, message.args, type_of) if is_open else None
+            yield Message(message.object, *of_proxy) if of_proxy else message
 
     def _finish(self, method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
         with self._lock:

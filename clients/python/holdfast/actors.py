@@ -48,6 +48,7 @@ class Effects:
         self.deleted = self.has_ended = False
         self.messages: List[Tuple[Message, bool]] = []  # and whether the target is an actor
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
+        self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
         self._lock = threading.RLock()
 
     def __enter__(self) -> "Effects":
@@ -209,8 +210,10 @@ class Actor:
         def note(call: Message, method: Optional[Method]) -> None:
             with self._running() as effects:
                 args = effects.sent(call, method).args
+                effects.unset.discard(name)
                 effects.due[name] = at_ms
                 effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=args)
+        self._running().unset.add(name)
         return Recorder(type(self), self.key, note)  # type: ignore[return-value]
 
     @classmethod

@@ -87,6 +87,9 @@ class Ledger(holdfast.Actor, type="ledger"):
     def post(self, *args: Any, **named: Any) -> None:
         self.send("ledger-jobs").put(*args, **named)
 
+    def post_to(self, name: str, **named: Any) -> None:
+        self.send(name).put(**named)
+
     def overdraw(self, how: str) -> None:
         error = {"own": Overdrawn(self.key, missing=Price(Decimal(5))), "built in": ValueError("odd"),
                  "elsewhere": asyncio.IncompleteReadError(b"ab", 3)}[how]

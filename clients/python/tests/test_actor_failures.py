@@ -224,6 +224,18 @@ class HostTest(InAWorld):
             self.until(self.clerk(key).count)
             self.doCleanups()
 
+    def test_a_change_outside_the_state_is_refused_and_a_reminder_is_tried_again(self) -> None:
+        class Forgetful(Clerk, type="clerk"):
+            members = []  # type: ignore[var-annotated]
+
+            def join(self) -> None:
+                self.members.append(self.work())
+        self.work_with("forgetful", Forgetful)
+        self.assertRaisesRegex(TypeError, "'members' of Forgetful has changed", self.clerk("forgetful").join)
+        WORLD.failures = len(WORLD.times) + 1
+        self.clerk("forgetful").plan(0)
+        self.assertEqual((1, 3), (self.until(self.clerk("forgetful").count), len(WORLD.times)))
+
     def test_an_old_worker_leaves_new_arguments_to_a_new_one(self) -> None:
         self.work_with("old", Clerk)
         self.assertRaises(TypeError, self.clerk("c").work, 2)

@@ -9,7 +9,7 @@ from datetime import timedelta
 from typing import Any, Callable, ClassVar
 
 import holdfast
-from holdfast import Actor, ActorKit, actor_guards, proxies
+from holdfast import Actor, ActorKit, actor_guards, actor_sends, proxies
 
 
 @dataclasses.dataclass
@@ -80,6 +80,56 @@ class RoomTest(unittest.TestCase):
                                           room.pinned.title, room.shared.append(1), room.mails.append("hello")))
         self.assertEqual((1, ["hello"]), (self.kit.state.count, mails))
 
+    def test_a_change_that_a_right_program_may_make_is_logged_once(self) -> None:
+        class Stats:
+            joins = 0
+        mails: list[str] = []
+        given = Stats()
+
+        class Hall(Actor, type="hall"):
+            _members: list[str] = []
+            guests: ClassVar[list[str]] = []
+            visits: ClassVar[int] = 0
+            _count = 0
+            _LIMITS = {"free": 1}
+            _client: Any = None
+            stats = Stats()
+            size: int = 0
+
+            def __init__(self) -> None:
+                self._notes: list[str] = []
+                self._mails, self.given, self.own, self.size = mails, given, Stats(), 5
+
+            def _see(self, name: str, seen: list[str] = []) -> None:  # noqa: B006
+                seen.append(name)
+
+            def join(self, name: str) -> int:
+                for each in (self._members, self.guests, self._notes, self._mails):
+                    each.append(name)
+                type(self).visits += 1
+                for stats in (self.stats, self.given, self.own):
+                    stats.joins += 1
+                self.remind("forgotten", 1)
+                self._count += self._LIMITS["free"]
+                Hall._client, self._scratch = Hall._client or threading.Lock(), name
+                self._see(name)
+                return len(self._members)
+
+        with self.assertLogs("holdfast") as log:
+            self.assertEqual([1, 2], [ActorKit(Hall, key).actor.join("ann") for key in (1, 2)])
+        self.assertCountEqual(["_members", "guests", "visits", "_count", "_notes", "_see(seen)", "stats", "own", "size",
+                               "forgotten"], [line.split("'")[1] for line in log.output])
+
+    def test_a_default_is_watched_behind_a_decorator(self) -> None:
+        def traced(method: Any) -> Any:
+            return functools.wraps(method)(lambda *args: method(*args))
+
+        class Porch(Actor, type="porch"):
+            @traced
+            def join(self, seen: list[int] = []) -> None:  # noqa: B006
+                seen.append(1)
+        self.assertRaisesRegex(TypeError, r"join\(seen\)", ActorKit(Porch, 1).actor.join)
+
     def test_a_change_is_refused_although_another_call_ends_first(self) -> None:
         changed, other_has_ended = threading.Event(), threading.Event()
         with ThreadPoolExecutor(1) as thread:
@@ -148,6 +198,11 @@ class RoomTest(unittest.TestCase):
                                 ("expire", ["k", timedelta(minutes=1)], {}), ("qsize", [], {})):
             self.run_in_room(lambda room, _: getattr(room.send("a"), op)(*args, **named))
             self.assertEqual(("a", op, named or args), self.kit.sent[-1])
+
+    def test_keywords_stay_as_they_are_unless_the_host_says_that_the_type_is_built_in(self) -> None:
+        for kind, sent in (("mailbox", None), (None, None), ("queue", ("put", [1, None, 60_000]))):
+            self.assertEqual(sent, actor_sends.by_type("a", "put", {"item": 1, "delay": 60}, lambda _: kind))
+        self.assertIsNone(actor_sends.by_type("a", "put", {"item": 1, "delay_ms": 60}, self.fail))
 
     def test_a_wrong_message_fails_the_sending_call(self) -> None:
         for error, says, send in ((TypeError, r"put\(item, block", lambda to: to("a").put(1, dealy=60)),

@@ -240,6 +240,15 @@ class OnAHostTest(Everywhere, unittest.TestCase):
         self.actor("poster").post("job", delay=600)
         self.assertGreater(until(jobs.delayed_jobs)[0]["left_ms"], 500_000)
 
+    def test_so_has_one_with_only_keywords_also_before_the_queue_is_made(self) -> None:
+        jobs, poster = self.m.named("named-jobs").Queue(), self.actor("poster")
+        jobs.qsize()
+        self.assertRaisesRegex(TypeError, "dealy", poster.post_to, "named-jobs", item="job", dealy=600)
+        self.assertRaisesRegex(TypeError, "a time is", poster.post_to, "named-jobs", item="job", delay="soon")
+        for name in ("named-jobs", "later-jobs"):
+            poster.post_to(name, item="job", delay=600)
+            self.assertGreater(until(self.m.named(name).Queue().delayed_jobs)[0]["left_ms"], 500_000)
+
     def crowd(self, count: int) -> list[Any]:
         with self.m.pipeline() as later:
             answers = [later(self.m.actor(Crowd, key)).wonder() for key in range(count)]
