@@ -99,7 +99,7 @@ class ComebackIT {
 
   private void reserve(Machine at, int expected) throws Exception {
     for (int key = 0; key < 12; key++) {
-      at.say("call", "stock/" + key, "reserve", "1");
+      at.say("call", "stock/" + key, "reserve", "cart", "1");
       assertThat(at.say("call", "stock/" + key, "reserved")).isEqualTo(String.valueOf(expected));
     }
   }
