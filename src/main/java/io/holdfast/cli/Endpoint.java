@@ -55,11 +55,17 @@ record Endpoint(String host, int port) {
       }
       why = address.isAnyLocalAddress() ? "it stands for every address" : "this machine does not have this address";
     } catch (UnknownHostException e) {
-      why = "this host name has no address";
+      throw UsageException.unusable(source, host, "this host name has no address; give the address at which other "
+          + "nodes reach this machine").mayPassIf(isOutage(e));
     } catch (SocketException e) {
       throw new IllegalStateException("cannot list the addresses of this machine", e);
     }
     throw UsageException.unusable(source, host, why + "; give the address at which other nodes reach this machine");
+  }
+
+  /** Whether no name server has answered, so that the name may be right. */
+  static boolean isOutage(UnknownHostException failure) {
+    return String.valueOf(failure.getMessage()).matches("(?is).*(temporary failure|try again|timed out|servfail).*");
   }
 
   Endpoint withPort(int actual) {

@@ -62,6 +62,7 @@ final class ServeInput {
     input.requireTypesOfObjects();
     input.attempt(input::requireDataDirectory);
     input.watchSpelling(settings::warn);
+    input.problems.forEach(problem -> problem.mayPassIf(false));
     input.withoutProblems();
   }
 
@@ -352,7 +353,8 @@ final class ServeInput {
             + Setting.TLS_KEY.key() + ", or " + Setting.HTTP_PROXY.key() + ", or listen at 127.0.0.1");
       });
     } catch (UnknownHostException e) {
-      throw UsageException.unusable(source, at, "this host name has no address; give an address of this machine");
+      throw UsageException.unusable(source, at, "this host name has no address; give an address of this machine")
+          .mayPassIf(Endpoint.isOutage(e));
     }
   }
 }

@@ -429,7 +429,8 @@ final class Server {
   private UsageException notListening(Setting setting, Endpoint at, Throwable failure) {
     return UsageException.unusable(settings.source(setting), at, reason(failure)
         + "; give an address of this machine and a free port, or port 0 for any free port")
-        .mayPassIf(!(failure instanceof UnknownHostException) && !reason(failure).matches(WRONG_ADDRESS));
+        .mayPassIf(failure instanceof UnknownHostException unknown ? Endpoint.isOutage(unknown)
+            : !reason(failure).matches(WRONG_ADDRESS));
   }
 
   private static String reason(Throwable failure) {

@@ -20,7 +20,8 @@ final class UsageException extends RuntimeException {
 
   /** Several errors, each with a line of its own. */
   static UsageException all(List<UsageException> problems) {
-    return new UsageException(problems.stream().flatMap(problem -> problem.lines.stream()).distinct().toList());
+    return new UsageException(problems.stream().flatMap(problem -> problem.lines.stream()).distinct().toList())
+        .mayPassIf(problems.stream().allMatch(problem -> problem.exitCode == ExitCode.FAILED));
   }
 
   /**

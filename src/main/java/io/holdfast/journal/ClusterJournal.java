@@ -406,7 +406,8 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public int percentRead() {
     long committed = voters().stream().mapToLong(Voter::index).max().orElse(-1);
-    boolean reads = port == 0 || server.info().filter(info -> info.getLastAppliedIndex() < committed).isPresent();
+    boolean reads = port == 0 // Ratis throws if it is asked before it knows the voters
+        || committed >= 0 && server.info().filter(info -> info.getLastAppliedIndex() < committed).isPresent();
     return server.arriving().percent()
         .orElse(!reads || problem().isPresent() ? 100 : (int) Math.min(99, 100 * server.bytesReplayed() / (bytes + 1)));
   }

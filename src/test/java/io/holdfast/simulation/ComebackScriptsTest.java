@@ -223,11 +223,26 @@ class ComebackScriptsTest {
   }
 
   @Test
+  void anEmptyHostGetsTheVoteThoughItHasWaitedLongForALeader() {
+    script(1, cluster -> {
+      cluster.follower().kill();
+      cluster.stop(0);
+      SimulatedHost empty = cluster.join();
+      cluster.world.run(40_000);
+      cluster.consensus.holdElections(false);
+      cluster.world.await("the start", empty.ready());
+      assertThat(cluster.consensus.voters).hasSize(3).contains(empty.log.id());
+    });
+  }
+
+  @Test
   void aSpareHostTakesNoVoteFromOneThatRestarts() {
     script(1, cluster -> {
       cluster.world.await("the start", cluster.join().ready());
+      cluster.world.run(1_000);
       cluster.follower().kill();
       cluster.world.run(20_000);
+      restart(cluster, 4, Deployment.USUAL);
       assertThat(cluster.consensus.voters).containsExactlyInAnyOrder("0", "1", "2");
     });
   }

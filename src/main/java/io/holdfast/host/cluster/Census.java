@@ -42,7 +42,7 @@ final class Census {
     List<Site> sites = Stream.concat(present.keySet().stream(),
         groups.stream().flatMap(group -> group.seats().stream()).map(Seat::host)).distinct().sorted()
         .map(host -> new Site(host, state(present.get(host), isLost.test(host)), layout.retired().contains(host),
-            outdone.contains(host))).toList();
+            outdone.contains(host), present.containsKey(host) && present.get(host).standsIn())).toList();
     return new Placement(layout.copies(), sites, groups);
   }
 

@@ -102,9 +102,18 @@ final class ClassCheck {
 
   /** For the status of the cluster; empty if all hosts have the same classes. */
   Optional<String> summary() {
+    if (own.missed().isEmpty() && peers.all().values().stream().filter(Peer::mayLead).map(Peer::classes)
+        .allMatch(own::equals)) { // as it mostly is
+      return Optional.empty();
+    }
     String all = hosts().flatMap(host -> lack(host).map(what -> "Host " + host.address() + " " + what + ".").stream())
         .sorted().limit(MOST_NAMED).collect(Collectors.joining(" "));
     return all.isEmpty() ? Optional.empty() : Optional.of(all + " Deploy the same classes on every host.");
+  }
+
+  /** Whether this host is among the {@link #outdone} ones. */
+  boolean isOutdone() {
+    return !own.missed().isEmpty() || peers.all().values().stream().anyMatch(other -> own.isOutdoneBy(other.classes()));
   }
 
   /** The ids of the hosts that should get no lead, because another one can run more. */

@@ -112,7 +112,7 @@ public final class ClusterDirectory implements Directory {
     classes = new ClassCheck(peers, parts);
     PartitionCore.Node node = new PartitionCore.Node(log, link, peers, layouts, clock, parts, classes,
         this::routeAgain);
-    cores = new PartitionCores(leadership, node);
+    cores = new PartitionCores(leadership, node, () -> ready.future().isComplete());
     PartitionCore first = cores.first();
     layouts.connect(type -> parts.actors().classes().model(type) != null, (next, publish) -> {
       cores.adopt(next, publish);
@@ -190,6 +190,7 @@ public final class ClusterDirectory implements Directory {
     if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && division.hasBegun()
         && layouts.isLatest() && hasPartitions()) {
       classes.started();
+      firstVoters.started();
       ready.tryComplete();
     } else if (!ready.future().isComplete()) {
       clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting);
@@ -202,7 +203,8 @@ public final class ClusterDirectory implements Directory {
       return false;
     }
     cores.caughtUp();
-    return balancer.placement().comingTo(peers.self().voter()).isEmpty();
+    boolean movesNothing = cores.hasFormerBalancer() || !layout().founders().isEmpty() && peers.hasWaitedLongEnough();
+    return movesNothing || balancer.placement().comingTo(peers.self().voter()).isEmpty();
   }
 
   /** While this node starts: says how far it has read its copies. Empty if it waits for others. On any thread. */

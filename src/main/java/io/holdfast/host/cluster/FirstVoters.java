@@ -2,9 +2,11 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog.Note;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ final class FirstVoters {
   private final Scheduler clock;
   private final int expected;
   private final boolean isNew;
+  private String awaited; // the leader from which this host expects its vote
+  private int awaitedSince; // in looks
   private int currentSince = Integer.MAX_VALUE; // in looks
 
   /** @param expected how many hosts begin the log; 0 if this one leaves that to others */
@@ -46,9 +50,22 @@ final class FirstVoters {
 
   /** Whether this node has its vote, unless it gets none, and has replayed the log. */
   boolean isUpToDate() {
-    return log == null || (log.isVoter() ? log.isCurrent() && !countsReplaced()
-        : log.hasVoted() || peers.hasWaitedLongEnough() || layouts.current().isDivided()
-            || peers.those(Peer::hasLog).size() >= Math.max(ENOUGH, expected));
+    if (log == null) {
+      return true;
+    } else if (log.isVoter() || !Objects.equals(leadership.leader(), awaited)) { // this leader has had no time yet
+      awaited = leadership.leader();
+      awaitedSince = peers.looks();
+    }
+    return log.isVoter() ? log.isCurrent() && !countsReplaced()
+        : log.hasVoted() || peers.looks() - awaitedSince > Peers.MOST_LOOKS || layouts.current().isDivided()
+            || peers.those(Peer::hasLog).size() >= Math.max(ENOUGH, expected);
+  }
+
+  /** A spare host that restarts must not take the vote of one that restarts with it. */
+  void started() {
+    if (log != null && !log.isVoter() && !layouts.current().isDivided() && log.note(Note.SPARE).isEmpty()) {
+      log.note(Note.SPARE, List.of("yes")).onFailure(e -> logger.debug("a note was not stored", e));
+    }
   }
 
   /** While the voter that this one replaces still counts, the loss of another would cost the quorum. */
@@ -83,7 +100,7 @@ final class FirstVoters {
       return said.hasLog() ? Optional.empty() : Optional.of(() -> takeVoteWithoutLog(said.voter()));
     } else if (!said.hasVoted() && ids.size() < Math.max(ENOUGH, said.expected()) && !layouts.current().isDivided()) {
       return Optional.of(() -> voters.giveVote(node));
-    } else if (said.isFresh() && !said.hasLog() && !layouts.current().isDivided()) {
+    } else if (said.standsIn() && !said.hasLog() && !layouts.current().isDivided()) {
       return away().max(Comparator.comparing(voter -> peers.away(voter).map(Peer::address)
           .equals(Optional.of(said.address())))).map(lost -> () -> replace(lost, node));
     }

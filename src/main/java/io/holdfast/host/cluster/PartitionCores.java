@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,13 +19,15 @@ final class PartitionCores implements Peers.Own {
   private static final long REST_MS = 30_000;
 
   private final PartitionCore.Node node;
+  private final BooleanSupplier hasStarted;
   private final List<Consumer<PartitionCore>> setUps = new ArrayList<>();
   private volatile List<PartitionCore> all;
   private volatile boolean hasCaughtUp;
   private volatile long restUntilMs = Long.MIN_VALUE;
 
-  PartitionCores(Leadership ofFirst, PartitionCore.Node node) {
+  PartitionCores(Leadership ofFirst, PartitionCore.Node node, BooleanSupplier hasStarted) {
     this.node = node;
+    this.hasStarted = hasStarted;
     all = List.of(new PartitionCore(ofFirst, node));
   }
 
@@ -85,6 +88,12 @@ final class PartitionCores implements Peers.Own {
     }).map(core -> core.index).toList();
   }
 
+  /** Whether a version leads partition 0 that knows neither of classes, nor of hosts that stand in. */
+  boolean hasFormerBalancer() {
+    return Optional.ofNullable(first().leadership.leader()).map(node.peers().all()::get)
+        .filter(leader -> leader.classes() == HostClasses.UNKNOWN).isPresent();
+  }
+
   /** Says how far this host has read its copies; empty if it has nothing to read now. */
   Optional<String> progress() {
     double percent = all.stream().flatMapToInt(core -> core.copy.percentRead().stream()).average().orElse(100);
@@ -97,8 +106,8 @@ final class PartitionCores implements Peers.Own {
   }
 
   @Override
-  public boolean hasCaughtUp() {
-    return hasCaughtUp;
+  public boolean hasStarted() {
+    return hasStarted.getAsBoolean();
   }
 
   @Override
@@ -126,7 +135,8 @@ final class PartitionCores implements Peers.Own {
           : new Share(0, true, false, false, false, List.of(), List.of());
     }
     return new Share(layout.version(), true, all.stream().noneMatch(core -> core.copy.isChanging()),
-        takesWork(), node.local().isShortOfMemory().getAsBoolean(),
+        takesWork() && !(hasFormerBalancer() && node.classes().isOutdone()), // it would give this host leads
+        node.local().isShortOfMemory().getAsBoolean(),
         all.stream().filter(core -> receiver.equals(core.leadership.leader())).map(core -> core.index).toList(),
         all.stream().flatMap(core -> core.described().stream()).toList());
   }

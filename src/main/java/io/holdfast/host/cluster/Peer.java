@@ -23,13 +23,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
  * @param consents whether it takes part in {@link Founding}, and takes links: false for voters of 0.2 and 0.3
  * @param takesWork whether it has caught up after its start, and is not about to stop
- * @param isFresh whether it is starting, with a data directory that has never been in a cluster
+ * @param standsIn whether it may take the place of a host that is away: it is starting, and is no known spare
  * @param share its part in the other partitions; all else is about partition 0
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
-    boolean consents, boolean takesWork, boolean isFresh, HostClasses classes, Share share) {
+    boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -46,7 +46,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
         Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
-        Value.of(true).equals(said.get("is_fresh")), HostClasses.of(said.entries().get(Value.of("classes"))), share);
+        Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share);
   }
 
   private static String text(Value value) {
@@ -75,6 +75,6 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
         "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
-        "is_fresh", isFresh, "classes", classes.toValue(), "share", share.toValue());
+        "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue());
   }
 }

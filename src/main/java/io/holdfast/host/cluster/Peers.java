@@ -49,7 +49,7 @@ final class Peers {
   /** A member that has taken no question for so many looks does not run Holdfast, or cannot be reached. */
   private static final int LOOKS_FOR_STRANGERS = 10;
   /** A host does not wait longer for its vote, or for a slow member's answer, before it is ready. */
-  private static final int MOST_LOOKS = 60;
+  static final int MOST_LOOKS = 60;
 
   /** Learns of nodes. */
   interface Listener {
@@ -63,8 +63,7 @@ final class Peers {
   interface Own {
     Share share(String receiver);
 
-    /** Whether it has what it had before its start. */
-    boolean hasCaughtUp();
+    boolean hasStarted();
 
     /** See {@link Peer#takesWork}. */
     boolean takesWork();
@@ -137,7 +136,8 @@ final class Peers {
 
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
-    List<?> news = List.of(problem(), own.share(nodeId).news(), own.takesWork(), own.classes());
+    List<?> news = List.of(problem(), own.share(nodeId).news(), own.takesWork(), own.hasStarted(),
+        own.classes());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));
@@ -286,11 +286,11 @@ final class Peers {
             false, false, false, HostClasses.UNKNOWN, share)
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), true, own.takesWork(), isFresh(), own.classes(), share);
+            problem().orElse(""), true, own.takesWork(), standsIn(share), own.classes(), share);
   }
 
-  private boolean isFresh() {
-    return !own.hasCaughtUp() && !log.hasVoted() && log.note(ReplicatedLog.Note.HOSTS).isEmpty();
+  private boolean standsIn(Share share) {
+    return !own.hasStarted() && (share.isMember() || !log.hasVoted() && log.note(ReplicatedLog.Note.SPARE).isEmpty());
   }
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */

@@ -40,8 +40,9 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
    *
    * @param isRetired whether it was removed, and has to give its copies up
    * @param isOutdone whether another one has all its classes of actors, and more
+   * @param standsIn see {@link Peer#standsIn}
    */
-  record Site(String host, State state, boolean isRetired, boolean isOutdone) {
+  record Site(String host, State state, boolean isRetired, boolean isOutdone, boolean standsIn) {
     boolean takesWork() {
       return state == State.READY && !isRetired;
     }
@@ -123,9 +124,9 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
   /** The same, but no move is planned to that host or in that partition. Either may be none that exists. */
   Placement without(String host, int partition) {
     return new Placement(copies, sites.stream().map(site -> site.host.equals(host) && site.state == State.READY
-        ? new Site(host, State.BUSY, site.isRetired, site.isOutdone) : site).toList(), groups.stream().map(group ->
-        group.partition == partition ? new Group(partition, null, group.seats, group.objects, group.bytes) : group)
-        .toList());
+        ? new Site(host, State.BUSY, site.isRetired, site.isOutdone, site.standsIn) : site).toList(),
+        groups.stream().map(group -> group.partition == partition
+            ? new Group(partition, null, group.seats, group.objects, group.bytes) : group).toList());
   }
 
   /** Safety comes first, then even copies, then even leaders. Empty if all is well, or nothing can be done now. */
@@ -179,7 +180,7 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
       Optional<Seat> needless = group.seats.stream().filter(Seat::isVoid).findFirst();
       if (needless.isEmpty() && group.seats.size() > Math.max(1, wanted)) {
         needless = group.seats.stream().max(Comparator.comparing((Seat seat) -> byHost.get(seat.host()).leaves())
-            .thenComparing(seat -> !seat.works)
+            .thenComparing(seat -> !seat.works).thenComparing(seat -> !isOnlyFit(group, seat))
             .thenComparing(seat -> group.partition > 0 || !seat.host().equals(group.leader))
             .thenComparing(Seat::host, byCopies).thenComparing(seat -> !seat.host().equals(group.leader)));
       }
@@ -201,18 +202,20 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     }
 
     /**
-     * A host takes the place of one that is away if the two have one share between them. Mostly it is the same machine,
-     * with a new disk. It would get as many copies anyway, so there is no reason to wait for the other.
+     * A host that starts takes the place of one that is away if the two have one share between them. Mostly it is the
+     * same machine, with a new disk. It would get as many copies anyway, so there is no reason to wait.
      */
     private boolean lacksCopyAt(Group group, String host) {
-      return !group.isAt(host) && (group.seats.size() < wanted || group.seats.size() == wanted && group.seats.stream()
-          .anyMatch(seat -> byHost.get(seat.host()).state == State.AWAY
+      return !group.isAt(host) && (group.seats.size() < wanted || group.seats.size() == wanted
+          && byHost.get(host).standsIn && group.seats.stream().anyMatch(seat ->
+              byHost.get(seat.host()).state == State.AWAY
               && needed.get(seat.host()) + kept.getOrDefault(host, 0L) <= share));
     }
 
     /** Adds a copy at the emptiest host; {@link #removal} then takes it from the fullest. Partition 0 stays. */
     private Optional<Move> evenCopies() {
-      if (takers.isEmpty() || groups.stream().anyMatch(group -> group.seats.size() > wanted)) {
+      if (takers.isEmpty() || groups.stream().anyMatch(group -> group.seats.size() > wanted
+          || group.spare() >= 0 && lacksCopyAt(group, takers.get(0)))) { // that comes first, when it has a leader
         return Optional.empty();
       }
       String emptiest = takers.get(0);
@@ -224,7 +227,13 @@ record Placement(int copies, List<Site> sites, List<Group> groups) {
     }
 
     private String fullest(Group group) {
-      return group.seats.stream().map(Seat::host).max(byCopies).orElseThrow();
+      return group.seats.stream().max(Comparator.comparing((Seat seat) -> !isOnlyFit(group, seat))
+          .thenComparing(Seat::host, byCopies)).orElseThrow().host();
+    }
+
+    /** The others would hand the lead back to it, so it could not give its copy up. */
+    private boolean isOnlyFit(Group group, Seat seat) {
+      return group.seats.stream().allMatch(other -> byHost.get(other.host()).isOutdone == (other != seat));
     }
 
     private Optional<Move> evenLeaders() {

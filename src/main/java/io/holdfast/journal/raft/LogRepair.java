@@ -50,6 +50,7 @@ public final class LogRepair {
 
   /** The log was closed on purpose, and must stay so. */
   public void forget() {
+    hasFailedWrite = false;
     failure.set(null);
   }
 
@@ -78,13 +79,18 @@ public final class LogRepair {
 
   /** The log still has all that the scratch files had, so it is read again. Another host leads meanwhile. */
   public void lostScratch(Throwable why) {
-    if (failure.compareAndSet(null, why)) {
+    if (!renew(why) && server.info().isPresent() && failure.compareAndSet(null, why)) {
       failedNs = System.nanoTime();
       log.warn("a scratch file in {} is lost or damaged ({}). No data is lost: this host reads its journal again. If "
           + "that happens often, check its disk, and what else deletes files there", disk.options().getDirectory(),
           why.getMessage());
       stepAside();
     }
+  }
+
+  /** If the log has failed, an attempt to open it that is under way has failed, too. Returns whether it had. */
+  private boolean renew(Throwable why) {
+    return failure.getAndUpdate(before -> before == null ? null : why) != null;
   }
 
   private void stepAside() {
@@ -101,7 +107,7 @@ public final class LogRepair {
 
   /** The log has something that this host cannot read, so it applies nothing more. */
   void cannotRead(Throwable why) {
-    if (hasFailed() && !(why instanceof MalformedRecord)) {
+    if (!(why instanceof MalformedRecord) && renew(why)) {
       return; // probably for the same reason. If not, it happens again when the log is open again
     }
     unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();

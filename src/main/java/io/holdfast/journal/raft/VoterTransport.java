@@ -343,7 +343,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       throw refused;
     } catch (IOException e) {
       if (chunk.getDone() && own.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
-        own.getStateMachine().event().notifyLogFailed(e, null); // Ratis would never go on
+        own.close(); // Ratis would never go on, and LogRepair opens it again
       }
       throw e;
     }

@@ -67,7 +67,9 @@ public interface ReplicatedLog extends Journal {
     /** To which first voters it has consented. */
     FOUNDING,
     /** Where it has found other voters. */
-    HOSTS
+    HOSTS,
+    /** That it has become ready without a vote, and so is no replacement for a voter. */
+    SPARE
   }
 
   /** The lines that the note had at the start of the log; empty if there was none. */

@@ -31,7 +31,7 @@ class PlacementTest {
 
   private List<String> join(int hosts) {
     List<String> ids = IntStream.range(sites.size(), sites.size() + hosts).mapToObj(number -> "host" + number).toList();
-    ids.forEach(id -> sites.put(id, new Site(id, State.READY, false, false)));
+    ids.forEach(id -> sites.put(id, new Site(id, State.READY, false, false, false)));
     return ids;
   }
 
@@ -52,7 +52,7 @@ class PlacementTest {
   }
 
   private void lose(String host, State state) {
-    sites.put(host, new Site(host, state, false, false));
+    sites.put(host, new Site(host, state, false, false, false));
     groups.replaceAll(group -> group(group.partition(), isThere(group.leader()) ? group.leader()
         : group.voters().stream().filter(this::isThere).findFirst().orElseThrow(), group.voters()));
   }
@@ -120,7 +120,7 @@ class PlacementTest {
       settle();
       assertEven(2);
       String leaving = "host" + random.nextInt(sites.size());
-      sites.put(leaving, new Site(leaving, State.READY, true, false));
+      sites.put(leaving, new Site(leaving, State.READY, true, false, false));
       settle();
       assertEven(2);
     }
@@ -132,17 +132,28 @@ class PlacementTest {
       sites.clear();
       groups.clear();
       int hosts = 3 + random.nextInt(6);
-      begin(hosts + random.nextInt(30), hosts);
+      begin(2 + random.nextInt(30), hosts);
       settle();
       String away = "host" + random.nextInt(hosts);
       long had = groups.stream().filter(group -> group.isAt(away)).count();
       lose(away, State.AWAY);
       assertThat(settle()).isZero();
       String empty = join(1).get(0);
+      sites.put(empty, new Site(empty, State.READY, false, false, true));
       assertThat(new Placement(COPIES, List.copyOf(sites.values()), groups).comingTo(empty)).hasSize((int) had);
       assertThat(settle()).isEqualTo(had);
-      assertEven(2);
+      assertThat(groups).noneMatch(group -> group.isAt(away));
     }
+  }
+
+  @Test
+  void theOnlyHostWithAllClassesKeepsItsCopiesAndLeads() {
+    begin(12, 3);
+    join(1);
+    sites.replaceAll((host, site) -> new Site(host, State.READY, false, !host.equals("host0"), false));
+    groups.replaceAll(group -> group(group.partition(), "host0", group.voters()));
+    assertThat(settle()).isEqualTo(8);
+    assertThat(groups).allMatch(group -> group.leader().equals("host0"));
   }
 
   @Test
