@@ -23,6 +23,15 @@ public interface Scratch {
     void delete();
   }
 
+  /** A file whose facts can be read one by one. That takes eight bytes of heap for each. */
+  interface IndexedFile extends FactFile {
+    /** The share of one fact in the size of the file. */
+    int bytes(int position);
+
+    /** As {@link #read()}. */
+    List<byte[]> read(int[] positions) throws IOException;
+  }
+
   /** See {@link JournalOptions#setSpillBytes}. */
   long spillBytes();
 
@@ -32,6 +41,9 @@ public interface Scratch {
   /** Blocks. Leaves nothing behind if it fails. */
   FactFile write(List<byte[]> facts) throws IOException;
 
+  /** As {@link #write}. */
+  IndexedFile writeIndexed(List<byte[]> facts) throws IOException;
+
   /** The size of all files with facts. */
   long factBytes();
 
@@ -39,7 +51,7 @@ public interface Scratch {
   Path newFile(String kind) throws IOException;
 
   /**
-   * Takes room on the disk for bytes that are about to be written to such a file. Cheap.
+   * Takes room on the disk for bytes that are about to be written to such a file. Blocks only before it fails.
    *
    * @throws IOException if the log needs what is left
    */

@@ -70,7 +70,7 @@ public final class FactPage {
   public synchronized FactsOnDisk onDisk(BitSet present, Map<Integer, ?> changed) {
     Set<String> names = references;
     if (!changed.isEmpty()) {
-      names = referencesOf(changed.values());
+      names = referencesOf(changed.values(), codec);
       names.addAll(references);
     }
     return new Selection(file, present, changed, codec, names, weight * (present.cardinality() - changed.size()) / size
@@ -87,7 +87,7 @@ public final class FactPage {
     }
   }
 
-  private Set<String> referencesOf(Iterable<?> some) {
+  static Set<String> referencesOf(Iterable<?> some, FactCodec codec) {
     Set<String> names = new HashSet<>();
     some.forEach(fact -> References.in(codec.toValue(fact).parts(), found -> names.add(found.name())));
     return names;
@@ -111,7 +111,7 @@ public final class FactPage {
   void write(Scratch scratch) throws IOException {
     List<?> all = facts;
     if (awaitsWrite()) {
-      written(Set.copyOf(referencesOf(all)), scratch.write(all.stream().map(codec::encode).toList()));
+      written(Set.copyOf(referencesOf(all, codec)), scratch.write(all.stream().map(codec::encode).toList()));
     }
   }
 

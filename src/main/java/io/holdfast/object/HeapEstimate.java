@@ -22,6 +22,7 @@ final class HeapEstimate {
       return 0;
     }
     HeapEstimate seen = new HeapEstimate();
+    seen.bytes = live.pager == null ? 0 : live.pager.spill().indexBytes();
     try (Stream<?> snapshot = live.snapshot()) {
       snapshot.filter(fact -> !(fact instanceof FactsOnDisk)).takeWhile(fact -> seen.bytes < enough)
           .forEach(fact -> seen.add(live.type, fact));

@@ -126,6 +126,12 @@ final class LiveObject {
     footprint = next;
   }
 
+  /** Whether {@link #requireRoomToGrow} would refuse for lack of memory. */
+  boolean isShortOfMemory() {
+    Supplier<String> asLargest = refusalAsLargest;
+    return asLargest != null && asLargest.get() != null || host.shortOfMemory();
+  }
+
   /**
    * @param what would make the object larger, for the message
    * @throws HoldfastException when the host's memory is nearly full, or a quota is used up
@@ -137,8 +143,8 @@ final class LiveObject {
       throw new Unavailable(what + " was refused: " + tooLarge);
     }
     if (host.shortOfMemory()) {
-      throw new Unavailable(what + " was refused: the host's memory is nearly full; take items out, drop objects, "
-          + "or give the host a larger heap (-Xmx). 'holdfast top' shows whether one object fills it");
+      throw new Unavailable(what + " was refused: the host's memory is nearly full; take items out, or give the "
+          + "host a larger heap (-Xmx). 'holdfast top' shows whether one object fills it");
     }
     String refusal = footprint == null ? null : footprint.refusal();
     if (refusal != null) {
@@ -169,13 +175,23 @@ final class LiveObject {
     return new Broken(why + "; drop the object to use its name again");
   }
 
+  /** The turn that has broken it is not in the journal, so a durable object is whole after a restart. */
+  private String wayOut(String restart) {
+    return object.serves && host.journal().durable() ? restart + ", which restores the object from the journal"
+        : "drop the object to use its name again";
+  }
+
   /** Nobody can use the object any more, unless it has ended already. */
   void breakBecause(String why) {
+    breakWith(why, wayOut("restart the host"));
+  }
+
+  private void breakWith(String why, String wayOut) {
     if (whyEnded == null) {
-      breakOff.accept(broken(why));
+      breakOff.accept(new Broken(why + "; " + wayOut));
       if (object.serves) { // the cause may quote the state, so it is for callers only
         host.lost(new Loss(name, type.name(), Loss.Outcome.FAILED, "turns", 1, 0, "The object is broken. Each call "
-            + "of it says why. Drop it to use its name again."));
+            + "of it says why. To go on, " + wayOut + "."));
       }
     }
   }
@@ -186,7 +202,7 @@ final class LiveObject {
    */
   void breakWithJournal(String why) {
     if (whyEnded == null) {
-      breakOff.accept(broken(why));
+      breakOff.accept(new Broken(why + "; " + wayOut("restart the host")));
     }
   }
 
@@ -194,7 +210,8 @@ final class LiveObject {
   HoldfastException breakBecause(String what, Throwable defect) {
     if (whyEnded == null) {
       log.error("{} '{}' broke", type.name(), name, defect);
-      breakBecause(what + " '" + name + "' failed: " + defect);
+      breakWith(what + " '" + name + "' failed: " + defect,
+          wayOut("restart the host" + (defect instanceof OutOfMemoryError ? " with a larger heap (-Xmx)" : "")));
     }
     return whyEnded;
   }

@@ -210,7 +210,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       try {
         live.arrangePages();
       } catch (PageFault fault) {
-        turns.runFirstAfter(fault, () -> runTurn(() -> { }));
+        turns.runFirstAfter(fault, () -> runTurn(object::catchUp));
       }
     }
   }
@@ -543,6 +543,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Applies a turn that was kept before; the object has not begun to serve. It is broken when it cannot. */
   public void replay(StoredRecord.Turn kept) {
     state.replay(kept);
+  }
+
+  /** Forgets the answers that a session which has ended cannot ask for; the object has not begun to serve. */
+  public void replayEndOf(String session) {
+    sessions.replayEnd(session);
   }
 
   /**

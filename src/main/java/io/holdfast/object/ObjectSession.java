@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What one object knows of one session: its parked callers, and the answers that it keeps for it, so that a repeated
@@ -69,6 +71,7 @@ final class ObjectSession {
   private long highestSeen;
   private long floor;
   private long[] open; // numbers below the floor without an answer, ascending; null for none
+  private boolean repeatsNoMore; // a replay has passed its end
   private boolean isAway; // has no connection, as far as the object has heard
   private Waiter<?> latestParked; // from which the others are chained; null for none
 
@@ -88,6 +91,16 @@ final class ObjectSession {
     answers.forEach(action);
   }
 
+  Stream<Value> results() {
+    return answers.stream().map(answer -> answer.result).filter(Objects::nonNull);
+  }
+
+  /** Only what may go back is kept from now on. Else a replay would keep the last answers of all sessions ever. */
+  void repeatsNoMore() {
+    repeatsNoMore = true;
+    answers.removeIf(answer -> !answer.toConfirm);
+  }
+
   /** Takes over an answer that was kept before. @param removed what its session has not confirmed; null for nothing */
   void restore(long callId, Value result, HoldfastException failure, List<BooleanSupplier> removed) {
     isNew(callId);
@@ -102,6 +115,9 @@ final class ObjectSession {
     boolean isNews = answer != null && answer.toConfirm;
     if (isNews) {
       answer.toConfirm = false;
+      if (repeatsNoMore) {
+        answers.remove(answer);
+      }
     }
     return isNews;
   }

@@ -196,6 +196,11 @@ final class ObjectSessions {
     return known;
   }
 
+  /** The results that are kept for repeated calls. */
+  Stream<Value> keptResults() {
+    return sessions == null ? Stream.empty() : sessions.values().stream().flatMap(ObjectSession::results);
+  }
+
   void delistAll() {
     if (sessions != null) {
       sessions.keySet().forEach(session -> live.host.sessions().delist(session, member));
@@ -250,6 +255,14 @@ final class ObjectSessions {
       } else {
         session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));
       }
+    }
+  }
+
+  /** The journal says that the session has ended; the object has not begun to serve. */
+  void replayEnd(String session) {
+    ObjectSession known = find(session);
+    if (known != null) {
+      known.repeatsNoMore();
     }
   }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The state of one object as its journal knows it: captured for snapshots, and brought back from them and from the
  * turns after them. An object is brought back before it begins to serve. If that fails, the object is broken. It throws
- * only if the host cannot read its scratch files.
+ * only if the host cannot read its scratch files, or runs out of memory.
  */
 final class ObjectState {
   private static final Logger log = LoggerFactory.getLogger(ObjectState.class);
@@ -130,7 +130,7 @@ final class ObjectState {
         ways.add(decoded instanceof CommonFact ? null : live.object.putBackOf(decoded));
       }
       replay(decoded);
-    } catch (Pager.UnreadablePage e) {
+    } catch (Pager.UnreadablePage | OutOfMemoryError e) {
       throw e;
     } catch (RuntimeException | Error e) {
       log.error("{} '{}' cannot be brought back", live.type.name(), live.name, e);

@@ -4,7 +4,10 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Scratch;
 import io.holdfast.overview.Loss;
+import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +38,10 @@ public final class Pager {
   private static final long LARGEST_PAGE = 1 << 20;
   /** What one call may bring into the heap. */
   private static final long MOST_WANTED_BYTES = HEAP_BYTES / 4;
-  private static final String HEAP_ADVICE = "None is lost. Try again, drop objects, or give the host a larger heap "
-      + "(-Xmx).";
+  /** Answers of so many windows may wait for their clients while the heap is full. Taking items out is a way out. */
+  private static final int WINDOWS_OF_ANSWERS = 8;
+  private static final String HEAP_ADVICE = "None is lost. Try again, take items out of other objects, or give the "
+      + "host a larger heap (-Xmx).";
   private static final Future<Void> DONE = Future.succeededFuture();
 
   /** A replay cannot go on. That is a fault of this host's disk, and not of the object. */
@@ -44,7 +51,7 @@ public final class Pager {
     }
   }
 
-  private interface DiskTask {
+  interface DiskTask {
     void run() throws IOException;
   }
 
@@ -54,6 +61,8 @@ public final class Pager {
   private final Set<FactPage> pages = ConcurrentHashMap.newKeySet(); // any thread may close
   private final Set<FactPage> wanted = new LinkedHashSet<>();
   private final Set<FactPage> leaving = new LinkedHashSet<>(); // not wanted, and perhaps not written yet
+  private volatile FactSpill spill = FactSpill.NONE;
+  private volatile boolean isClosed;
   private long wantedBytes;
   private boolean wantsMore; // than the object has said to keep
   private Future<Void> writing = DONE;
@@ -72,6 +81,24 @@ public final class Pager {
   /** How much heap the facts of one page should take. */
   public long pageBytes() {
     return Math.max(1, Math.min(LARGEST_PAGE, windowBytes / PAGES_IN_WINDOW));
+  }
+
+  /**
+   * Makes the object's one spill.
+   *
+   * @param undos takes what undoes each change of it
+   */
+  public FactSpill spill(Consumer<Runnable> undos) {
+    spill = new FactSpill(live, this, undos);
+    return spill;
+  }
+
+  FactSpill spill() {
+    return spill;
+  }
+
+  Scratch scratch() {
+    return scratch;
   }
 
   // ---------------------------------------------------------------- between turns
@@ -115,8 +142,10 @@ public final class Pager {
 
   /** Deletes all files. Callable from any thread. */
   void close() {
+    isClosed = true;
     pages.forEach(FactPage::free);
     pages.clear();
+    spill.close();
   }
 
   // ---------------------------------------------------------------- in an operation
@@ -138,9 +167,8 @@ public final class Pager {
   public void require(List<FactPage> needed) {
     List<Future<Void>> reads = new ArrayList<>();
     for (FactPage page : needed) {
-      if (live.object.serves && wantsMore && wantedBytes > MOST_WANTED_BYTES && !wanted.contains(page)) {
-        throw new TooLarge("this call would read more of '" + live.name + "' from disk than fits into a quarter of the "
-            + "heap; ask for less at once, take items out first, or give the host a larger heap (-Xmx)");
+      if (wantsMore && !wanted.contains(page)) {
+        requireReadable(0);
       }
       Future<Void> read = fetch(page);
       if (!isInHeap(page)) {
@@ -149,6 +177,14 @@ public final class Pager {
     }
     if (!reads.isEmpty()) {
       throw live.object.serves ? new PageFault(Future.all(reads)) : new UnreadablePage(reads.get(0).cause());
+    }
+  }
+
+  /** Limits what one call reads. @param bytes of heap, beside the pages */
+  void requireReadable(long bytes) {
+    if (live.object.serves && wantedBytes + bytes > MOST_WANTED_BYTES) {
+      throw new TooLarge("this call would read more of '" + live.name + "' from disk than fits into a quarter of the "
+          + "heap; ask for less at once, take items out first, or give the host a larger heap (-Xmx)");
     }
   }
 
@@ -171,6 +207,51 @@ public final class Pager {
     return bytes > windowBytes;
   }
 
+  // ---------------------------------------------------------------- the heap
+
+  /** Whether the object has data on disk, and the heap has no room for more of it. */
+  public boolean lacksHeap() {
+    return (!pages.isEmpty() || spill.hasFiles()) && live.isShortOfMemory()
+        && (spill.hasFiles() || pages.stream().anyMatch(page -> page.fileBytes() > 0));
+  }
+
+  /** Before the first fact of an operation that moves data from disk into the heap, and leaves it there. */
+  public void requireHeap() {
+    if (lacksHeap()) {
+      throw noHeap("this call would bring items of '" + live.name + "' from disk into it", "Take items out");
+    }
+  }
+
+  /** The same if the data is an answer, which the object keeps until its client has confirmed it. */
+  public void requireHeapForAnswer() {
+    if (lacksHeap() && exceeds(live.object.turn().keptResults(), WINDOWS_OF_ANSWERS * windowBytes)) {
+      throw noHeap("clients have not confirmed the items that they took from '" + live.name + "'",
+          "Try again with fewer calls at once");
+    }
+  }
+
+  /**
+   * While it {@link #lacksHeap}, an object may still keep a little of what it reads. So consumers that finish their
+   * items go on, whatever else has filled the heap.
+   *
+   * @param kept what it has read and keeps, beside what it needs to find the facts of its spill
+   */
+  public void requireLittleInHeap(Stream<Value> kept, String what, String waysOut) {
+    if (exceeds(kept, windowBytes - spill.indexBytes())) {
+      throw noHeap("'" + live.name + "' needs a part of it for " + what, waysOut);
+    }
+  }
+
+  private static boolean exceeds(Stream<Value> values, long heapBytes) {
+    long[] left = {heapBytes};
+    return heapBytes < 0 || values.anyMatch(value -> (left[0] -= Weight.inHeap(value)) < 0);
+  }
+
+  private static Unavailable noHeap(String why, String waysOut) {
+    return new Unavailable("the call was refused: the host's memory is nearly full, and " + why + ". No item is lost. "
+        + waysOut + ", or restart the host with a larger heap (-Xmx)");
+  }
+
   // ---------------------------------------------------------------- the disk
 
   private void want(FactPage page) {
@@ -184,8 +265,7 @@ public final class Pager {
   private Future<Void> fetch(FactPage page) {
     want(page);
     if (page.factsInHeap() == null && (page.reading == null || page.reading.isComplete())) {
-      page.reading = onDisk(page::load, page.reading, "cannot be read from",
-          "The journal has them, too: repair the disk if need be, and restart this host.");
+      page.reading = readLater(page::load, page.reading);
     }
     return page.reading;
   }
@@ -195,15 +275,25 @@ public final class Pager {
     leaving.removeIf(page -> !page.awaitsWrite());
     if (!leaving.isEmpty() && writing.isComplete()) {
       List<FactPage> all = List.copyOf(leaving);
-      writing = onDisk(() -> {
+      writing = writeLater(() -> {
         for (FactPage page : all) {
           page.write(scratch);
         }
-      }, writing, "cannot be moved to", "They stay in memory. Free space in the data directory, or repair its disk.");
+      }, writing);
       if (live.object.serves) {
         writing.onSuccess(done -> live.host.run(this::write));
       }
     }
+  }
+
+  Future<Void> readLater(DiskTask task, Future<Void> before) {
+    return onDisk(task, before, "cannot be read from",
+        "The journal has them, too: repair the disk if need be, and restart this host.");
+  }
+
+  Future<Void> writeLater(DiskTask task, Future<Void> before) {
+    return onDisk(task, before, "cannot be moved to",
+        "They stay in memory. Free space in the data directory, or repair its disk.");
   }
 
   /** @param before the last try of the same, or null: the operator hears only of the first failure in a row */
@@ -211,20 +301,25 @@ public final class Pager {
     boolean serves = live.object.serves;
     boolean isNews = before == null || !before.failed();
     Executor thread = serves ? scratch.thread() : Runnable::run;
-    return Future.future(done -> thread.execute(() -> {
+    Promise<Void> done = Promise.promise();
+    thread.execute(() -> {
       try {
         task.run();
       } catch (IOException | RuntimeException | Error e) {
+        if (!serves && e instanceof OutOfMemoryError noHeap) { // the disk is not to blame
+          throw noHeap;
+        }
         String why = "Items of '" + live.name + "' " + failure + " disk (" + e + "). "
             + (e instanceof OutOfMemoryError ? HEAP_ADVICE : advice);
-        if (isNews && !pages.isEmpty()) {
+        if (isNews && !isClosed) {
           report(serves, why);
         }
         done.fail(new Unavailable(why));
         return;
       }
       done.complete();
-    }));
+    });
+    return done.future();
   }
 
   private void report(boolean serves, String why) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The turn that is running, from top to bottom:
@@ -541,6 +542,11 @@ final class Turn {
 
   ParkedCallers parked() {
     return parked;
+  }
+
+  /** See {@link ObjectSessions#keptResults}. */
+  Stream<Value> keptResults() {
+    return sessions.keptResults();
   }
 
   /** Null unless a journal keeps an object that passes its calls on. */

@@ -1,6 +1,7 @@
 package io.holdfast.types;
 
 import io.holdfast.object.Clock;
+import io.holdfast.object.KeptTimes;
 import io.holdfast.object.SharedObject;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
 
   /** Whatever {@link #change} changes, it also adds here. */
   final UndoLog undos = new UndoLog();
-  private List<Lifetimes<?>> lifetimes = List.of(); // few objects have any
+  private List<TimedState> lifetimes = List.of(); // few objects have any
 
   /** Changes the state as the fact says; see {@link SharedObject#apply}. */
   abstract void change(F fact);
@@ -44,13 +45,17 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
    * @param name tells them from the object's other times in a snapshot, so it must stay the same
    */
   final <K> Lifetimes<K> keptLifetimes(String name, Class<K> keys, Consumer<List<K>> whenOver) {
-    DatedLifetimes<K> made = new DatedLifetimes<>(this, name, keys, whenOver);
+    return kept(new DatedLifetimes<>(this, name, keys, whenOver));
+  }
+
+  /** As above, of any kind. */
+  final <T extends TimedState & KeptTimes> T kept(T made) {
     keep(made);
     return add(made);
   }
 
-  private <K> Lifetimes<K> add(Lifetimes<K> made) {
-    List<Lifetimes<?>> all = new ArrayList<>(lifetimes);
+  private <T extends TimedState> T add(T made) {
+    List<TimedState> all = new ArrayList<>(lifetimes);
     all.add(made);
     lifetimes = List.copyOf(all);
     return made;
@@ -58,7 +63,7 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
 
   @Override
   protected final void begins() {
-    lifetimes.forEach(Lifetimes::begin);
+    lifetimes.forEach(TimedState::begin);
     begun();
   }
 
@@ -69,14 +74,14 @@ abstract class BuiltInObject<F> extends SharedObject<F> {
   /** Called before every call, too: the timer may be late. */
   @Override
   protected final void catchUp() {
-    for (Lifetimes<?> each : lifetimes) {
+    for (TimedState each : lifetimes) {
       each.endOverdue();
     }
   }
 
   @Override
   protected final void closed() {
-    lifetimes.forEach(Lifetimes::stop);
+    lifetimes.forEach(TimedState::stop);
   }
 
   /** {@link #nowMs}, for {@link Lifetimes}. */

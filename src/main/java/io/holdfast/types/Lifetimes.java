@@ -1,6 +1,5 @@
 package io.holdfast.types;
 
-import io.holdfast.object.Clock;
 import io.holdfast.object.KeptTimes;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,14 +14,8 @@ import java.util.stream.Stream;
  * What ends by itself: leases, delays, entries of a dict. How long each lasts is state, which facts set. When it ends
  * is not: the clock runs only while the object serves. So an object that is brought back starts these times again, in
  * full, unless they are {@link DatedLifetimes}. That something has ended is a fact again.
- *
- * <p>One timer serves all, set to the earliest end. When something is removed the timer stays as it is: it may fire for
- * nothing, but never too late.
  */
-class Lifetimes<K> {
-  private static final long NEVER = Long.MAX_VALUE;
-  static final long NO_DATE = Long.MIN_VALUE;
-
+class Lifetimes<K> extends TimedState {
   /** One time. Its identity counts. */
   static final class Lifetime<K> {
     final K key;
@@ -43,21 +36,17 @@ class Lifetimes<K> {
     }
   }
 
-  final BuiltInObject<?> object;
   private final Consumer<List<K>> whenOver;
   private Map<K, Lifetime<K>> byKey; // null while there are none, as in most objects
   private TreeSet<Lifetime<K>> byEnd; // as above
   private long latest; // number
-  private boolean serving;
-  private Clock.Timer timer;
-  private long wakesAtMs = NEVER;
 
   Lifetimes(BuiltInObject<?> object, Consumer<List<K>> whenOver) {
-    this.object = object;
+    super(object);
     this.whenOver = whenOver;
   }
 
-  /** The object begins to serve. */
+  @Override
   void begin() {
     serving = true;
     if (byEnd != null) {
@@ -71,10 +60,6 @@ class Lifetimes<K> {
         put(resumed);
       }
     }
-  }
-
-  private long nowMs() {
-    return serving ? object.clockMs() : 0;
   }
 
   /** Ends it after this time from now, in place of an earlier time. */
@@ -162,34 +147,16 @@ class Lifetimes<K> {
     return Optional.ofNullable(get(key)).map(one -> one.untilMs - nowMs());
   }
 
-  private void wake() {
-    if (serving && byEnd != null && !byEnd.isEmpty() && byEnd.first().untilMs < wakesAtMs) {
-      stop();
-      wakesAtMs = byEnd.first().untilMs;
-      timer = object.timer(Math.max(1, wakesAtMs - nowMs()), this::woken);
-    }
+  @Override
+  long nextEndMs() {
+    return byEnd == null || byEnd.isEmpty() ? NEVER : byEnd.first().untilMs;
   }
 
-  private void woken() {
-    timer = null;
-    wakesAtMs = NEVER;
-    object.catchUp();
-    wake();
-  }
-
-  /** Commits what is over. Fast if nothing is. */
+  @Override
   void endOverdue() {
     long now = byEnd == null ? 0 : nowMs();
     while (byEnd != null && !byEnd.isEmpty() && byEnd.first().untilMs <= now) {
       whenOver.accept(byEnd.stream().takeWhile(one -> one.untilMs <= now).map(one -> one.key).toList());
     }
-  }
-
-  void stop() {
-    if (timer != null) {
-      timer.stop();
-      timer = null;
-    }
-    wakesAtMs = NEVER;
   }
 }

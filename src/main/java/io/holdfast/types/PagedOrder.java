@@ -49,7 +49,7 @@ final class PagedOrder implements QueueOrder {
 
   @Override
   public void add(Held item) {
-    addedBytes = size() == 0 ? 0 : addedBytes + heapBytes(item);
+    addedBytes = size() == 0 ? 0 : addedBytes + heapBytes(item.item());
     last.add(item);
   }
 
@@ -294,7 +294,7 @@ final class PagedOrder implements QueueOrder {
     long bytes = 0;
     for (Held item : items.toList()) {
       next.add(item);
-      bytes += heapBytes(item);
+      bytes += heapBytes(item.item());
       if (bytes >= pager.pageBytes()) {
         pages.addLast(new QueuePage(List.copyOf(next), bytes, staysInHeap, pager, undos));
         inPages += next.size();
@@ -333,7 +333,8 @@ final class PagedOrder implements QueueOrder {
     return next;
   }
 
-  private static long heapBytes(Held item) {
-    return AROUND_ITEM + Weight.inHeap(item.item());
+  /** About the heap that an item with this value takes. */
+  static long heapBytes(Value item) {
+    return AROUND_ITEM + Weight.inHeap(item);
   }
 }

@@ -33,7 +33,11 @@ final class QueueJobs {
 
   Future<List<QueuedJob<Value>>> delayedJobs(long after, int most) {
     Bulk room = new Bulk(most);
-    return Future.succeededFuture(state.delays.tailMap(after, false).values().stream().map(this::delayed)
+    Bulk ofItems = new Bulk(most);
+    List<HeldBack> some = state.delays.after(after, most, Bulk.HEAVIEST).takeWhile(job -> ofItems.admits(job.item()))
+        .toList();
+    state.errors.requireInHeap(some.stream().map(HeldBack::arrival).toList());
+    return Future.succeededFuture(some.stream().map(this::delayed)
         .takeWhile(job -> room.admits(job.item(), List.of(job.key(), job.group(), job.error()))).toList());
   }
 
@@ -67,7 +71,8 @@ final class QueueJobs {
 
   Future<Boolean> runNow(Value keyOrId) {
     long arrival = arrivalOf(keyOrId);
-    if (!state.delays.containsKey(arrival) && state.findWaiting(arrival) == null) { // which reads it from disk
+    state.requireHeapToMove();
+    if (state.delays.get(arrival) == null && state.findWaiting(arrival) == null) { // which read it from disk
       Letter letter = alive(arrival).isPresent() ? null : letterOf(keyOrId);
       if (letter == null) {
         return Future.succeededFuture(false);
@@ -99,7 +104,7 @@ final class QueueJobs {
   private Optional<QueuedJob<Value>> alive(long arrival) {
     if (arrival == QueueState.NOBODY) {
       return Optional.empty();
-    } else if (state.delays.containsKey(arrival)) {
+    } else if (state.delays.has(arrival)) {
       return Optional.of(delayed(state.delays.get(arrival)));
     }
     Held waiting = state.findWaiting(arrival);
@@ -108,7 +113,7 @@ final class QueueJobs {
   }
 
   private QueuedJob<Value> delayed(HeldBack job) {
-    return shown(job.held(), State.DELAYED, state.delayEnds.leftMs(job.arrival()));
+    return shown(job.held(), State.DELAYED, Optional.of(state.delays.leftMs(job.arrival())));
   }
 
   private QueuedJob<Value> leased(Lent job) {

@@ -59,6 +59,7 @@ final class QueueLeases {
   Future<Void> fail(long id, String error, boolean retry, long delayMs) {
     QueuePuts.requireDelay(delayMs);
     requireOwned(id);
+    state.spill.requireRoom();
     noteError(state.leases.get(id).arrival(), error);
     if (retry) {
       return release(id, delayMs);

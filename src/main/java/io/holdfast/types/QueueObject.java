@@ -58,11 +58,10 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     this.maxDeliveries = maxDeliveries;
     tellsUse();
     Lifetimes<Long> leaseEnds = lifetimes(this::leasesAreOver);
-    Lifetimes<Long> delayEnds = keptLifetimes("delays", Long.class,
-        arrivals -> arrivals.forEach(one -> commit(new QueueFact.Due(one))));
+    QueueDelays delays = kept(new QueueDelays(this, arrival -> commit(new QueueFact.Due(arrival))));
     Lifetimes<String> keyEnds = keptLifetimes("keys", String.class,
         keys -> keys.forEach(one -> commit(new QueueFact.KeyFreed(one))));
-    state = new QueueState(undos, leaseEnds, delayEnds, keyEnds, kind, maxDeadLetters);
+    state = new QueueState(undos, leaseEnds, delays, keyEnds, kind, maxDeadLetters);
     puts = new QueuePuts(this, state);
     takes = new QueueTakes(this, state);
     leases = new QueueLeases(this, state);
@@ -384,6 +383,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
           + most + "; requeue, take or clear them first");
     }
     if (next.kind == Kind.PRIORITY && kind != Kind.PRIORITY) {
+      state.requireHeapToMove();
       state.items.requireInHeap(Integer.MAX_VALUE, Long.MAX_VALUE);
       next.state.items.requirePlaces(Stream.concat(state.items.inOrder(), state.outOfOrder()).map(QueueFact.Held::item)
           .toList());
@@ -460,6 +460,7 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
   @Override
   public boolean arrangePages() {
     state.items.arrange();
+    state.spill.arrange();
     return takes.readForWaiting();
   }
 
@@ -485,9 +486,9 @@ class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>
     details.accept("kind", Value.of(kind.name().toLowerCase(Locale.ROOT)));
     details.accept("paused", Value.of(state.isPaused()));
     details.accept("shut_down", Value.of(state.isShutDown()));
-    long bytesOnDisk = state.items.bytesOnDisk();
+    long bytesOnDisk = state.items.bytesOnDisk() + state.spill.bytesOnDisk();
     if (bytesOnDisk > 0) {
-      details.accept("items_on_disk", Value.of(state.items.itemsOnDisk()));
+      details.accept("items_on_disk", Value.of(state.items.itemsOnDisk() + state.spill.itemsOnDisk()));
       details.accept("bytes_on_disk", Value.of(bytesOnDisk));
     }
   }

@@ -32,16 +32,21 @@ final class QueuePuts {
     return queue.maxsize <= 0 || state.held() + items <= queue.maxsize;
   }
 
+  private void requireDisk() {
+    state.items.requireRoom();
+    state.spill.requireRoom();
+  }
+
   Future<Void> put(Value item, Wait wait, long delayMs) {
     requireDelay(delayMs);
-    state.items.requireRoom();
+    requireDisk();
     return putters.enter(wait, this::noRoom, () -> add(List.of(item), delayMs));
   }
 
   Future<Void> putMany(List<Value> items, Wait wait, long delayMs) {
     requireDelay(delayMs);
     requirePossible(items);
-    state.items.requireRoom();
+    requireDisk();
     return putters.enter(wait, () -> isDecided(items.size()), this::noRoom, () -> add(items, delayMs));
   }
 
@@ -71,7 +76,7 @@ final class QueuePuts {
     if (!state.isShutDown() && keys.stream().allMatch(state.keys::isTaken)) {
       return Future.succeededFuture(keys);
     }
-    state.items.requireRoom();
+    requireDisk();
     return putters.enter(wait, () -> isDecided(freeKeys(keys)), this::noRoom, () -> {
       Map<String, Value> added = new LinkedHashMap<>();
       List<String> refused = new ArrayList<>();
@@ -104,7 +109,7 @@ final class QueuePuts {
     if (job.key.isEmpty() && (job.ifTaken != IfTaken.REFUSE || job.keepKeyMs > 0)) {
       throw new BadArguments("'if_taken' and 'keep_key_ms' say what happens to a key; give the job one");
     }
-    state.items.requireRoom();
+    requireDisk();
     return stepFor(job) != Step.ADD ? Future.succeededFuture(add(job)) // it needs no room, so it waits for nobody
         : putters.enter(wait, () -> isDecided(1) || stepFor(job) != Step.ADD, this::noRoom, () -> add(job));
   }

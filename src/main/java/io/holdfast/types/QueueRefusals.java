@@ -92,6 +92,8 @@ final class QueueRefusals {
     if (item == null) {
       return false;
     }
+    state.requireHeapToKeep();
+    state.errors.requireInHeap(List.of(item.arrival()));
     boolean isNext = state.items.size() > 0 && item.arrival() == state.items.head().arrival();
     QueueFact aside = new QueueFact.SetAside(item.arrival());
     if (!isNext && !queue.canMake(aside)) { // protocol 2 can set it aside once the items before it are taken

@@ -1,5 +1,6 @@
 package io.holdfast.types;
 
+import io.holdfast.object.FactSpill;
 import io.holdfast.object.Pager;
 import io.holdfast.types.DeadLetterList.Letter;
 import io.holdfast.types.QueueFact.Acknowledged;
@@ -47,11 +48,11 @@ import io.holdfast.types.QueueFact.Untried;
 import io.holdfast.value.Value;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,18 +65,18 @@ final class QueueState {
   static final long NOBODY = 0;
 
   final Lifetimes<Long> leaseEnds; // by the id of the delivery
-  final Lifetimes<Long> delayEnds; // by arrival
+  final QueueDelays delays;
+  final QueueErrors errors;
   final QueueKeys keys;
   final QueueGroups groups;
   final DeadLetterList deadLetters;
   final NavigableMap<Long, Lent> leases = new TreeMap<>(); // by id: in order of delivery
-  final NavigableMap<Long, HeldBack> delays = new TreeMap<>(); // by arrival
   final NavigableMap<Long, Held> blocked = new TreeMap<>(); // by arrival
   QueueOrder items;
   int mostDeadLetters;
+  FactSpill spill = FactSpill.NONE; // of delayed items and errors
 
   private final UndoLog undos;
-  private final NavigableMap<Long, Erred> errors = new TreeMap<>(); // the last of each item, by arrival
   private Map<Long, Lent> leasesByArrival; // null until somebody looks for a job, and again when none is leased
   private Counted counted = new Counted(0, 0, 0, 0, 0); // finished is never more than arrivals
   private ShutDown shutDown; // null while the queue takes items
@@ -83,15 +84,16 @@ final class QueueState {
   private Pager pager; // null if all items stay in the heap
 
   /** @param keyEnds of the keys of items that are done */
-  QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, Lifetimes<Long> delayEnds, Lifetimes<String> keyEnds,
+  QueueState(UndoLog undos, Lifetimes<Long> leaseEnds, QueueDelays delays, Lifetimes<String> keyEnds,
       SharedQueue.Kind kind, int mostDeadLetters) {
     this.undos = undos;
     this.leaseEnds = leaseEnds;
-    this.delayEnds = delayEnds;
+    this.delays = delays;
     this.mostDeadLetters = mostDeadLetters;
     items = QueueOrder.of(kind, undos);
     keys = new QueueKeys(undos, keyEnds);
     groups = new QueueGroups(undos);
+    errors = new QueueErrors(undos);
     deadLetters = new DeadLetterList(undos);
   }
 
@@ -133,17 +135,46 @@ final class QueueState {
 
   /** Whether this item waits or is delayed. */
   boolean isPending(long arrival) {
-    return delays.containsKey(arrival) || deliveriesOfWaiting(arrival) != QueueOrder.ABSENT;
+    return delays.has(arrival) || deliveriesOfWaiting(arrival) != QueueOrder.ABSENT;
   }
 
-  /** The items that are leased, delayed or blocked. */
+  /** The items that are leased, delayed or blocked. May need the disk. */
   Stream<Held> outOfOrder() {
-    return Stream.of(leases.values().stream().map(Lent::held), delays.values().stream().map(HeldBack::held),
-        blocked.values().stream()).flatMap(part -> part);
+    return Stream.of(leases.values().stream().map(Lent::held), allDelayed(), blocked.values().stream())
+        .flatMap(part -> part);
   }
 
+  private Stream<Held> allDelayed() {
+    return delays.after(NOBODY, Integer.MAX_VALUE, Long.MAX_VALUE).map(HeldBack::held);
+  }
+
+  /** May need the disk, unless the item is leased. */
   Optional<String> errorOf(long arrival) {
-    return errors.isEmpty() ? Optional.empty() : Optional.ofNullable(errors.get(arrival)).map(Erred::error);
+    return errors.of(arrival);
+  }
+
+  /** Before the first fact of an operation that takes items for good. */
+  void requireHeapToTake() {
+    if (pager != null) {
+      pager.requireHeapForAnswer();
+    }
+  }
+
+  /** The same if the items stay in the heap: leased, and then perhaps delayed or dead. */
+  void requireHeapToKeep() {
+    if (pager != null && pager.lacksHeap()) {
+      pager.requireLittleInHeap(Stream.concat(leases.values().stream().map(Lent::item),
+          deadLetters.from(0).map(Letter::item)), "its " + leases.size() + " leased, " + delays.size()
+          + " delayed and " + deadLetters.size() + " dead items", "Acknowledge leased items, take dead letters out, "
+          + "wait until delayed items are due, take items with get");
+    }
+  }
+
+  /** The same if they stay there without a limit. */
+  void requireHeapToMove() {
+    if (pager != null) {
+      pager.requireHeap();
+    }
   }
 
   /** The number of deliveries so far. */
@@ -184,6 +215,9 @@ final class QueueState {
   /** Items that wait in order of arrival may go to disk from now on. */
   void pageWith(Pager given, SharedQueue.Kind kind) {
     pager = given;
+    spill = given.spill(undos::add);
+    delays.spillTo(spill);
+    errors.spillTo(spill);
     reorder(kind, kind);
   }
 
@@ -200,9 +234,17 @@ final class QueueState {
     items = pager == null || to == SharedQueue.Kind.PRIORITY ? QueueOrder.of(to, undos)
         : new PagedOrder(to == SharedQueue.Kind.FIFO, pager, undos, arrival -> groups.of(arrival) != null);
     all.forEach(items::add);
-    outOfOrder().forEach(items::lent);
+    if (to == SharedQueue.Kind.PRIORITY) {
+      outOfOrder().forEach(items::lent);
+    }
+    delays.spillOnly(this::mayLeaveHeap);
     before.clear();
     before.arrange(); // deletes its files
+  }
+
+  /** Of a delayed item. One that may be blocked when it is due would come back to the heap, and nothing asks then. */
+  private boolean mayLeaveHeap(long arrival) {
+    return items instanceof PagedOrder && groups.of(arrival) == null && !keys.isFollower(arrival);
   }
 
   void apply(QueueFact fact) {
@@ -282,7 +324,7 @@ final class QueueState {
     } else if (fact instanceof Grouped member) {
       groups.join(member);
     } else if (fact instanceof Erred erred) {
-      undos.put(errors, erred.arrival(), erred);
+      errors.put(erred);
     } else if (fact instanceof Cancelled cancelled) {
       cancel(cancelled.arrival());
     } else if (fact instanceof Replaced replaced) {
@@ -373,18 +415,21 @@ final class QueueState {
 
   /** Takes an item that waits or is delayed from its place. */
   private Held remove(long arrival) {
-    HeldBack delayed = undos.remove(delays, arrival);
+    HeldBack delayed = delays.get(arrival);
     Held item = delayed == null ? undos.remove(blocked, arrival) : delayed.held();
     if (item == null) {
       return items.remove(arrival);
+    } else if (delayed != null) {
+      delays.remove(arrival);
     }
-    delayEnds.remove(arrival);
     items.forget(item);
     return item;
   }
 
   private void cancel(long arrival) {
-    if (delays.containsKey(arrival) || blocked.containsKey(arrival)) {
+    if (delays.has(arrival) && items instanceof PagedOrder) { // which need not be told, so the item is not read
+      delays.remove(arrival);
+    } else if (delays.has(arrival) || blocked.containsKey(arrival)) {
       remove(arrival);
     } else {
       items.discard(arrival);
@@ -397,9 +442,7 @@ final class QueueState {
   private void leave(long arrival, boolean isDone) {
     unblock(keys.leave(arrival, isDone));
     unblock(groups.leave(arrival));
-    if (!errors.isEmpty()) {
-      undos.remove(errors, arrival);
-    }
+    errors.remove(arrival);
   }
 
   private void unblock(long arrival) {
@@ -417,7 +460,7 @@ final class QueueState {
   }
 
   private void hurry(long arrival) {
-    if (delays.containsKey(arrival)) {
+    if (delays.has(arrival)) {
       admit(remove(arrival));
     }
     if (!blocked.containsKey(arrival)) {
@@ -430,7 +473,7 @@ final class QueueState {
     long arrival = back.held().arrival();
     back.name().ifPresent(keys::take);
     back.group().ifPresent(group -> groups.join(new Grouped(arrival, group)));
-    back.error().ifPresent(error -> undos.put(errors, arrival, new Erred(arrival, error)));
+    back.error().ifPresent(error -> errors.put(new Erred(arrival, error)));
     long front = groups.frontOf(arrival);
     if (front != NOBODY && items.find(front) != null) {
       block(items.remove(front));
@@ -447,12 +490,15 @@ final class QueueState {
     setLease(lease.id(), lease);
     leaseEnds.set(lease.id(), lease.leaseMs());
     items.lent(lease.held());
+    errors.leased(lease.arrival());
   }
 
   /** The item of a lease that has ended. */
   private Held returned(long id) {
     leaseEnds.remove(id);
-    return setLease(id, null).held();
+    Held item = setLease(id, null).held();
+    errors.returned(item.arrival());
+    return item;
   }
 
   /** Returns the lease that had this id. @param lease null for none */
@@ -468,8 +514,7 @@ final class QueueState {
   }
 
   private void delay(Held item, long delayMs) {
-    undos.put(delays, item.arrival(), new HeldBack(item.arrival(), item.item(), item.deliveries(), delayMs));
-    delayEnds.set(item.arrival(), delayMs);
+    delays.add(new HeldBack(item.arrival(), item.item(), item.deliveries(), delayMs), mayLeaveHeap(item.arrival()));
     items.lent(item);
     if (item.deliveries() > 0) { // it is tried again, and the others of its group wait for that
       groups.takeTurn(item.arrival());
@@ -513,16 +558,15 @@ final class QueueState {
   private void dropAll() {
     finish(waiting() + delays.size());
     items.clear();
-    delays.values().forEach(delay -> items.forget(delay.held()));
-    undos.clear(delays);
-    delayEnds.clear();
+    if (items instanceof PriorityOrder) {
+      allDelayed().forEach(items::forget);
+    }
+    delays.clear();
     blocked.values().forEach(items::forget);
     undos.clear(blocked);
     keys.dropAllBut(leased());
     groups.dropAllBut(leased());
-    List<Erred> kept = leased().map(errors::get).filter(error -> error != null).toList();
-    undos.clear(errors);
-    kept.forEach(error -> undos.put(errors, error.arrival(), error));
+    errors.dropAllBut(leased().collect(Collectors.toSet()));
   }
 
   private Stream<Long> leased() {
@@ -549,8 +593,8 @@ final class QueueState {
   /** Groups come before their items, and blocked items after what blocks them. @param waiting for {@link #items} */
   Stream<Object> snapshot(Stream<?> waiting) {
     return Stream.<Stream<?>>of(Stream.of(counted), Stream.ofNullable(shutDown),
-        Stream.ofNullable(isPaused ? new Paused(true) : null), groups.snapshot(), errors.values().stream(),
-        leases.values().stream(), delays.values().stream(), waiting, deadLetters.snapshot(), keys.snapshot(),
+        Stream.ofNullable(isPaused ? new Paused(true) : null), groups.snapshot(), errors.snapshot(),
+        leases.values().stream(), delays.snapshot(), waiting, deadLetters.snapshot(), keys.snapshot(),
         blocked.values().stream().map(item -> new Blocked(item.arrival(), item.item(), item.deliveries())))
         .flatMap(part -> part);
   }

@@ -27,13 +27,22 @@ final class QueueTakes {
   }
 
   private boolean hasItem() {
-    return state.items.size() > 0 && !state.isPaused() && state.items.isHeadInHeap();
+    return state.items.size() > 0 && !state.isPaused() && state.items.isHeadInHeap()
+        && (!state.errors.mayBeOnDisk() || state.errors.isInHeap(state.items.head().arrival()));
   }
 
   /** Nobody may hear that the queue is empty because its next items are on disk. */
   private void requireInHeap(int most) {
-    if (!state.isPaused()) {
-      state.items.requireInHeap(most, Bulk.HEAVIEST);
+    if (state.isPaused()) {
+      return;
+    } else if (state.items.size() == 0) {
+      state.delays.requireOverdue();
+    }
+    state.items.requireInHeap(most, Bulk.HEAVIEST);
+    if (state.errors.mayBeOnDisk()) {
+      Bulk room = new Bulk(most);
+      state.errors.requireInHeap(state.items.ahead().limit(most).takeWhile(item -> room.admits(item.item()))
+          .map(Held::arrival).toList());
     }
   }
 
@@ -60,6 +69,7 @@ final class QueueTakes {
 
   Future<List<Value>> drain(int most) {
     Bulk room = new Bulk(most);
+    state.requireHeapToTake();
     requireInHeap(most);
     return Future.succeededFuture(many(room, this::next));
   }
@@ -70,6 +80,16 @@ final class QueueTakes {
       if (!hasItem()) { // the line is open without items only when the queue is shut down
         throw new Failed("ShutDown", "the queue is shut down and has no items left");
       }
+      state.requireHeapToTake();
+      return action.get();
+    });
+  }
+
+  /** The heap is checked when the caller is served, because one turn may serve many. */
+  private <T> Future<T> takeWithLease(int most, Wait wait, Supplier<T> action) {
+    state.spill.requireRoom();
+    return take(most, wait, () -> {
+      state.requireHeapToKeep();
       return action.get();
     });
   }
@@ -103,7 +123,7 @@ final class QueueTakes {
   Future<Delivery<Value>> lease(long leaseMs, Wait wait) {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
-    return take(1, wait, () -> {
+    return takeWithLease(1, wait, () -> {
       begin();
       return deliver(session, leaseMs);
     });
@@ -113,7 +133,7 @@ final class QueueTakes {
     String session = queue.requireSession();
     QueueLeases.requireLease(leaseMs);
     Bulk room = new Bulk(most);
-    return take(most, wait, () -> many(room, () -> deliver(session, leaseMs)));
+    return takeWithLease(most, wait, () -> many(room, () -> deliver(session, leaseMs)));
   }
 
   Delivery<Value> deliver(String session, long leaseMs) {
@@ -126,6 +146,7 @@ final class QueueTakes {
 
   Future<Value> peek() {
     if (state.items.size() == 0) {
+      state.delays.requireOverdue();
       throw new Empty("the queue has no items that can be taken now");
     }
     return Future.succeededFuture(state.items.head().item());

@@ -50,6 +50,11 @@ public final class Replay {
     object.countFor(List.of(account));
   }
 
+  /** About the heap that its state takes. */
+  public static long heapBytes(ObjectRuntime object) {
+    return object.heapBytes(Long.MAX_VALUE);
+  }
+
   /** Who uses it now. */
   public static UsedObject used(ObjectRuntime object) {
     return object.used(Integer.MAX_VALUE);

@@ -301,7 +301,7 @@ class QueueOnDiskTest {
     int few = 1 + random.nextInt(random.nextInt(8) == 0 ? 100 : 8);
     return switch (random.nextInt(22)) {
       case 0, 1, 2 -> List.of("put_many", numbers(100 * step, 100 * step + random.nextInt(40)));
-      case 3 -> List.of("put", step, 0, random.nextInt(2) * 50);
+      case 3 -> List.of("put_many", numbers(100 * step, 100 * step + few), 0, random.nextInt(5) * 150);
       case 4, 5 -> Arrays.asList("put_job", step, "key " + few, null, 0, "replace");
       case 6, 7 -> Arrays.asList("put_job", step, null, "group " + few % 3);
       case 8 -> List.of("get");
@@ -309,8 +309,9 @@ class QueueOnDiskTest {
       case 10 -> List.of("drain", few);
       case 11 -> List.of("lease_many", few, 200, 0);
       case 12 -> List.of("acknowledge", 1 + id / 8);
-      case 13 -> List.of("release", 1 + id / 8, 30);
-      case 14 -> List.of("peek_many", few);
+      case 13 -> few % 2 == 0 ? List.of("release", 1 + id / 8, 30)
+          : List.of("fail", 1 + id / 8, "error " + step, true, few * 20);
+      case 14 -> few % 2 == 0 ? List.of("peek_many", few) : List.of("delayed_jobs", id / 2, few);
       case 15 -> List.of("job", id);
       case 16, 17 -> List.of("cancel_job", id);
       case 18 -> List.of("run_now", id);

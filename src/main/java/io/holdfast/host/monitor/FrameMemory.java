@@ -84,7 +84,7 @@ public final class FrameMemory {
       return bytes() > heap.limitBytes()
           ? new TooLarge(refused + "it would need more memory than the host has; send the value in parts, or give the "
               + "host a larger heap (-Xmx)")
-          : new Unavailable(refused + "the host's memory is nearly full; take items out, drop objects, or give the "
+          : new Unavailable(refused + "the host's memory is nearly full; take items out, or give the "
               + "host a larger heap (-Xmx)");
     }
 

@@ -130,7 +130,7 @@ public final class LargestObjects {
 
   private String advice(Large one) {
     return "takes about " + (one.bytes >> 20) + " of " + (heap.heapBytes() >> 20) + " MiB. The largest objects are "
-        + "refused first. Take items out of it, drop it, or give the host a larger heap (-Xmx)";
+        + "refused first. Take items out of it, or give the host a larger heap (-Xmx)";
   }
 
   /** The objects that may not grow now, the largest first. */

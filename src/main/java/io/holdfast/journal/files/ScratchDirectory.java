@@ -9,6 +9,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -41,6 +42,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private final Executor thread;
   private final AtomicLong names = new AtomicLong();
   private final AtomicLong factBytes = new AtomicLong();
+  private final AtomicLong mostFactBytes = new AtomicLong(); // of which the journal still has the facts
   private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
   private int snapshots; // likewise
   private boolean closed; // guarded by this
@@ -80,6 +82,16 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     return factBytes.get();
   }
 
+  /** About how much of the journal a snapshot would save, because files of facts were deleted since the last one. */
+  public long freedBytes() {
+    return Math.max(0, mostFactBytes.get() - factBytes.get());
+  }
+
+  /** A snapshot is complete, and still keeps the files that it may have read. */
+  public void snapshotIsComplete() {
+    mostFactBytes.set(factBytes.get());
+  }
+
   @Override
   public Path newFile(String kind) throws IOException {
     return path(kind, newNumber());
@@ -101,6 +113,9 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   @Override
   public void takeRoom(long bytes) throws IOException {
     if (!room.forLess()) {
+      room.look(); // files may have been deleted since, and nobody else looks while a start reads the journal
+    }
+    if (!room.forLess()) {
       throw new IOException("the disk is full: " + DiskRoom.megabytes(room.bytes()) + " free");
     }
     room.taken(bytes);
@@ -109,11 +124,26 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   // ---------------------------------------------------------------- files of facts
 
   @Override
-  public synchronized FactFile write(List<byte[]> facts) throws IOException {
+  public FactFile write(List<byte[]> facts) throws IOException {
+    return store(facts);
+  }
+
+  @Override
+  public IndexedFile writeIndexed(List<byte[]> facts) throws IOException {
+    int[] offsets = new int[facts.size() + 1];
+    int[] sums = new int[facts.size()];
+    for (int i = 0; i < sums.length; i++) {
+      offsets[i + 1] = offsets[i] + Integer.BYTES + facts.get(i).length;
+      sums[i] = (int) checksum(List.of(facts.get(i)));
+    }
+    return new Indexed(store(facts), offsets, sums);
+  }
+
+  private synchronized Written store(List<byte[]> facts) throws IOException {
     int size = Math.toIntExact(facts.stream().mapToLong(fact -> Integer.BYTES + (long) fact.length).sum());
     takeRoom(size);
     Written file = new Written(newNumber(), size, checksum(facts));
-    factBytes.addAndGet(size);
+    mostFactBytes.accumulateAndGet(factBytes.addAndGet(size), Math::max);
     try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(
         Files.newOutputStream(path(FACTS, file.number)), BUFFER_BYTES))) {
       for (byte[] fact : facts) {
@@ -163,7 +193,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     }
   }
 
-  private final class Written implements FactFile {
+  private class Written implements FactFile {
     private final long number;
     private final int size;
     private final long sum;
@@ -174,6 +204,10 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       this.sum = sum;
     }
 
+    Path file() {
+      return path(FACTS, number);
+    }
+
     @Override
     public long bytes() {
       return size;
@@ -181,7 +215,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
 
     @Override
     public List<byte[]> read() throws IOException {
-      Path file = path(FACTS, number);
+      Path file = file();
       requireIntact(file, Files.size(file) == size);
       List<byte[]> facts = new ArrayList<>();
       try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file),
@@ -214,6 +248,39 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       } catch (IOException e) {
         log.warn("a scratch file could not be deleted ({}); the next start tries again", e.toString());
       }
+    }
+  }
+
+  private final class Indexed extends Written implements IndexedFile {
+    private final int[] offsets; // of each fact, and of the end
+    private final int[] sums;
+
+    Indexed(Written whole, int[] offsets, int[] sums) {
+      super(whole.number, whole.size, whole.sum);
+      this.offsets = offsets;
+      this.sums = sums;
+    }
+
+    @Override
+    public int bytes(int position) {
+      return offsets[position + 1] - offsets[position];
+    }
+
+    @Override
+    public List<byte[]> read(int[] positions) throws IOException {
+      Path file = file();
+      List<byte[]> facts = new ArrayList<>(positions.length);
+      try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+        requireIntact(file, in.length() == bytes());
+        for (int position : positions) {
+          byte[] fact = new byte[bytes(position) - Integer.BYTES];
+          in.seek(offsets[position] + Integer.BYTES);
+          in.readFully(fact);
+          requireIntact(file, (int) checksum(List.of(fact)) == sums[position]);
+          facts.add(fact);
+        }
+      }
+      return facts;
     }
   }
 

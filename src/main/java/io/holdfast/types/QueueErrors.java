@@ -1,0 +1,112 @@
+package io.holdfast.types;
+
+import io.holdfast.object.FactSpill;
+import io.holdfast.object.SpillableFact;
+import io.holdfast.types.QueueFact.Erred;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The last error of each item of a queue, by its arrival. A stack trace is often larger than its item, so errors go to
+ * disk. Those of leased items do not: a timer may make them dead letters, and cannot wait.
+ */
+final class QueueErrors {
+  private static final int AROUND_TEXT = 72;
+
+  private static final class LastError extends SpillableFact {
+    LastError(Erred error) {
+      super(error);
+    }
+
+    @Override
+    protected long heapBytes(Object error) {
+      return AROUND_TEXT + ((Erred) error).error().length();
+    }
+
+    @Override
+    protected boolean isItem() {
+      return false;
+    }
+  }
+
+  private final UndoLog undos;
+  private final NavigableMap<Long, LastError> errors = new TreeMap<>();
+  private FactSpill spill = FactSpill.NONE;
+
+  QueueErrors(UndoLog undos) {
+    this.undos = undos;
+  }
+
+  void spillTo(FactSpill given) {
+    spill = given;
+  }
+
+  private LastError find(long arrival) {
+    return errors.isEmpty() ? null : errors.get(arrival);
+  }
+
+  /** May need the disk. */
+  Optional<String> of(long arrival) {
+    LastError error = find(arrival);
+    return error == null ? Optional.empty() : Optional.of(((Erred) spill.read(error)).error());
+  }
+
+  boolean mayBeOnDisk() {
+    return !errors.isEmpty() && spill.hasFiles();
+  }
+
+  boolean isInHeap(long arrival) {
+    LastError error = find(arrival);
+    return error == null || error.isInHeap();
+  }
+
+  /** Before the first fact of an operation that needs the errors of these items, or of as many as one answer has. */
+  void requireInHeap(List<Long> arrivals) {
+    spill.require(arrivals.stream().map(errors::get).filter(Objects::nonNull), Bulk.HEAVIEST);
+  }
+
+  // ---------------------------------------------------------------- change
+
+  void put(Erred fact) {
+    remove(fact.arrival());
+    LastError error = new LastError(fact);
+    undos.put(errors, fact.arrival(), error);
+    spill.add(error);
+  }
+
+  void remove(long arrival) {
+    LastError error = errors.isEmpty() ? null : undos.remove(errors, arrival);
+    if (error != null) {
+      spill.remove(error);
+    }
+  }
+
+  void leased(long arrival) {
+    LastError error = find(arrival);
+    if (error != null) {
+      spill.read(error);
+      spill.remove(error);
+    }
+  }
+
+  void returned(long arrival) {
+    LastError error = find(arrival);
+    if (error != null) {
+      spill.add(error);
+    }
+  }
+
+  void dropAllBut(Set<Long> kept) {
+    errors.keySet().stream().filter(arrival -> !kept.contains(arrival)).toList().forEach(this::remove);
+  }
+
+  /** See {@link FactSpill#snapshot}. */
+  Stream<Object> snapshot() {
+    return spill.snapshot(errors.values().stream());
+  }
+}
