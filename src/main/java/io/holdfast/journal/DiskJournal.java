@@ -6,6 +6,7 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentWriter;
@@ -22,6 +23,7 @@ import io.holdfast.journal.write.RecordQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -126,6 +128,7 @@ public class DiskJournal implements Journal {
     }
     disk.scratch().empty();
     disk.files().prepare(file.begun());
+    disk.room().look();
     long bytes = disk.files().bytes();
     AtomicLong bytesRead = new AtomicLong();
     var telling = disk.patient().scheduleAtFixedRate(() -> progress.accept(new ReplayProgress(replica.objects(),
@@ -225,6 +228,26 @@ public class DiskJournal implements Journal {
   @Override
   public Optional<Scratch> scratch() {
     return Optional.of(disk.scratch());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public long storedBytes() {
+    return storedBytes(disk.options().getDirectory());
+  }
+
+  /** Of the journal in this directory, with its partitions. Stops counting at a file that cannot be read. */
+  static long storedBytes(Path directory) {
+    long bytes = 0;
+    try {
+      bytes += new LogFiles(directory).bytes();
+      for (int partition : PartitionFiles.stored(directory)) {
+        bytes += new LogFiles(PartitionFiles.of(directory, partition)).bytes();
+      }
+    } catch (IOException | UncheckedIOException e) {
+      log.debug("the journal in {} could not be measured", directory, e);
+    }
+    return bytes;
   }
 
   @Override

@@ -97,6 +97,12 @@ public interface Journal {
     return Optional.empty();
   }
 
+  /** About the size of all logs and snapshots of this host. Blocks. */
+  @ApiStatus.Internal
+  default long storedBytes() {
+    return 0;
+  }
+
   /** Whether records survive the process. */
   boolean durable();
 

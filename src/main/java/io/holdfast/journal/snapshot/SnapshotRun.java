@@ -121,6 +121,7 @@ final class SnapshotRun {
     requireWanted();
     out.close();
     LogFiles.finishSnapshot(unfinished);
+    disk.scratch().snapshotIsComplete();
     done.complete(out.written());
   }
 

@@ -44,6 +44,7 @@ public final class Snapshots {
   private final Replica replica;
   private final RecordQueue queue;
   private final Consumer<Runnable> shortener;
+  private final Shrinkage shrinkage;
 
   // of the log since the latest snapshot; changed by the log's writer
   private volatile TermIndex whole; // the last entry that does not end within a record
@@ -68,6 +69,7 @@ public final class Snapshots {
     this.replica = replica;
     this.queue = queue;
     this.shortener = shortener;
+    shrinkage = new Shrinkage(disk, System::nanoTime);
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
     entries = replayed.entries();
@@ -117,14 +119,16 @@ public final class Snapshots {
   }
 
   /**
-   * Lets the queue go on if there is room again. Shortens the log early if the disk is nearly full: dropped data takes
-   * space until then. Called regularly. A try writes as much as there is room for, so the next one waits ten times as
-   * long as it took. A snapshot that found no room is made as soon as there is enough.
+   * Lets the queue go on if there is room again. Shortens the log early if the disk is nearly full or a backlog is
+   * gone: dropped data takes space until then. Called regularly. A try writes as much as there is room for, so the next
+   * one waits ten times as long as it took. A snapshot that found no room is made as soon as there is enough.
    */
   public void makeRoom() {
     queue.goOn();
     boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
-    if (mayFit && System.nanoTime() - restUntilNs >= 0 && queue.isOpen() && busy.compareAndSet(false, true)) {
+    boolean hasRested = System.nanoTime() - restUntilNs >= 0;
+    if ((mayFit && hasRested || !busy.get() && neededBytes == 0 && shrinkage.callsForSnapshot()) && queue.isOpen()
+        && busy.compareAndSet(false, true)) {
       make();
     }
   }
@@ -162,7 +166,7 @@ public final class Snapshots {
     neededBytes = Math.max(room.neededFor(snapshot), free + free / 16 + 1); // what was free has proved too little
     log.atLevel(said ? Level.DEBUG : Level.WARN).log("the journal cannot be shortened, so removed data still takes "
         + "space: a snapshot of the remaining data has no room; {} free, about {} needed. Free that much or enlarge "
-        + "the volume, or drop more objects; the host then tries again", DiskRoom.megabytes(free),
+        + "the volume, or take more items out; the host then tries again", DiskRoom.megabytes(free),
         DiskRoom.megabytes(neededBytes));
   }
 }

@@ -91,7 +91,7 @@ public final class DiskRoom {
   String refusal(boolean less) {
     return "the disk of the journal is full: " + megabytes(left.get()) + " free, " + megabytes(reserveBytes
         / (less ? 2 : 1)) + " needed. " + (less ? "Free some space"
-        : "Drop or clear objects, or free some space") + ", and the host accepts changes again";
+        : "Take items out, or free some space") + ", and the host accepts changes again";
   }
 
   /** How much must be free to write a snapshot of this size. */

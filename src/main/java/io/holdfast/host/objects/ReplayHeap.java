@@ -1,0 +1,167 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.journal.HeapTooSmall;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.Turn;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Ends a start whose data does not fit into the heap, and says how much it needs. Left alone, the JVM would collect
+ * garbage for a long time, and then fail in any thread, perhaps in one of Ratis that tells nobody. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ReplayHeap {
+  private static final Runtime JVM = Runtime.getRuntime();
+  private static final long HEAP_BYTES = JVM.maxMemory();
+  /** More than a running host lets its objects take. */
+  private static final long FULL_BYTES = HEAP_BYTES / 100 * 96;
+  /** Less of a journal cannot fill the heap. */
+  private static final long HARMLESS_BYTES = HEAP_BYTES / 100;
+  private static final int AROUND_RECORD = 48;
+  private static final int RESERVE_BYTES = 256 << 10;
+  private static final long LOOK_EVERY_MS = 50;
+  private static final int STALLED_LOOKS = 100;
+  private static final int ROUND_MIB = 64;
+  private static final Executor LATER = CompletableFuture.delayedExecutor(LOOK_EVERY_MS, TimeUnit.MILLISECONDS,
+      Runnable::run);
+
+  private final LongSupplier storedBytes;
+  private final AtomicLong readBytes = new AtomicLong();
+  private final AtomicBoolean isWatching = new AtomicBoolean();
+  private final Promise<Void> start = Promise.promise();
+  private volatile HeapTooSmall refusal; // of the start; null while its data fits
+  private volatile long usedBefore; // about, without any data
+  private volatile byte[] reserve; // is given up to make the message
+
+  // of the thread that looks
+  private Reference<Object> untilExhausted; // the JVM clears it before it throws an OutOfMemoryError
+  private Reference<Object> untilCollected; // null unless the heap has been full at each look since it was made
+  private long readAtLook;
+  private int stalledLooks;
+
+  /** @param storedBytes the size of all logs and snapshots of this host; may block */
+  ReplayHeap(LongSupplier storedBytes) {
+    this.storedBytes = storedBytes;
+  }
+
+  /** Returns the outcome of the start, or {@link HeapTooSmall} as soon as that is known. */
+  public Future<Void> watch(Future<?> starting) {
+    starting.onComplete(done -> start.tryComplete(), failure -> {
+      for (Throwable why = failure; why != null && refusal == null; why = why.getCause()) {
+        if (why instanceof OutOfMemoryError && isWatching.get()) {
+          giveUp();
+        }
+      }
+      start.tryFail(refusal == null ? failure : refusal);
+    });
+    return start.future();
+  }
+
+  public boolean hasEndedStart() {
+    return refusal != null;
+  }
+
+  /** @throws HeapTooSmall if the record was not replayed, or only in part */
+  void replay(StoredRecord record, Consumer<StoredRecord> state) {
+    if (refusal != null) {
+      throw refusal;
+    }
+    try {
+      if (!start.future().isComplete()) {
+        count(record);
+      }
+      state.accept(record);
+    } catch (OutOfMemoryError e) {
+      throw giveUp();
+    }
+  }
+
+  private void count(StoredRecord record) {
+    List<byte[]> facts = record instanceof Turn turn ? turn.facts()
+        : record instanceof KeptFacts kept ? kept.facts() : List.of();
+    long bytes = AROUND_RECORD;
+    for (byte[] fact : facts) {
+      bytes += fact.length;
+    }
+    if (readBytes.addAndGet(bytes) > HARMLESS_BYTES && isWatching.compareAndSet(false, true)) {
+      usedBefore = Math.min(used(), HEAP_BYTES / 4); // it includes garbage
+      reserve = new byte[RESERVE_BYTES];
+      untilExhausted = new SoftReference<>(new Object());
+      LATER.execute(this::look);
+    }
+  }
+
+  private static long used() {
+    return JVM.totalMemory() - JVM.freeMemory();
+  }
+
+  private void look() {
+    try {
+      if (start.future().isComplete()) {
+        reserve = null;
+      } else if (staysFull() || hasStalled()) {
+        giveUp();
+      } else {
+        LATER.execute(this::look);
+      }
+    } catch (OutOfMemoryError e) {
+      giveUp();
+    }
+  }
+
+  /** Garbage often fills the heap, so a collection is requested only after one of the JVM's own has not helped. */
+  private boolean staysFull() {
+    if (used() <= FULL_BYTES) {
+      untilCollected = null;
+    } else if (untilCollected == null) {
+      untilCollected = new WeakReference<>(new Object());
+    } else if (untilCollected.refersTo(null)) {
+      untilCollected = null;
+      System.gc();
+      return used() > FULL_BYTES;
+    }
+    return false;
+  }
+
+  /** Whether some thread may have run out of memory, and the replay has stopped since. */
+  private boolean hasStalled() {
+    long read = readBytes.get();
+    stalledLooks = untilExhausted.get() == null && read == readAtLook ? stalledLooks + 1 : 0;
+    readAtLook = read;
+    return stalledLooks >= STALLED_LOOKS;
+  }
+
+  private synchronized HeapTooSmall giveUp() {
+    if (refusal != null) {
+      return refusal;
+    }
+    reserve = null;
+    boolean isStarting = !start.future().isComplete();
+    double toRead = isStarting ? Math.max(1, (double) storedBytes.getAsLong() / Math.max(1, readBytes.get())) : 1;
+    // Half as much again: objects may fill only a part of the heap, and the estimate is rough.
+    long mib = (long) Math.ceil((usedBefore + (HEAP_BYTES - usedBefore) * toRead) * 1.5 / (ROUND_MIB << 20))
+        * ROUND_MIB;
+    HeapTooSmall why = new HeapTooSmall("the data of this host does not fit into its heap of " + (HEAP_BYTES >> 20)
+        + " MiB; it needs about " + mib + " MiB. The journal is intact. Start the host with a larger heap: set "
+        + "HOLDFAST_JAVA_OPTS=-Xmx" + mib + "m, or give that option to java");
+    if (isStarting) {
+      refusal = why;
+      start.tryFail(why);
+    }
+    return why;
+  }
+}

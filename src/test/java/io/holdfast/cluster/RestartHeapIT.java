@@ -1,0 +1,156 @@
+package io.holdfast.cluster;
+
+import static io.holdfast.cluster.Calls.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.Events;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.Wait;
+import io.holdfast.types.Delivery;
+import io.holdfast.types.SharedQueue;
+import io.vertx.core.Vertx;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
+@ReleaseTest
+@ExtendWith(HostLogs.class)
+class RestartHeapIT {
+  private static final String SMALL = "-XX:+UseG1GC -Xmx128m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final String LARGE = "-Xmx512m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final int AT_ONCE = 200;
+  private static final long HOUR_MS = 3_600_000;
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final List<HostProcess> hosts = new ArrayList<>();
+
+  @AfterEach
+  void end() throws Exception {
+    hosts.forEach(HostProcess::close);
+    hosts.forEach(HostProcess::awaitEnd);
+    await(vertx.close(), "the end of the clients");
+  }
+
+  private HostProcess single() {
+    hosts.add(new HostProcess(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off")));
+    return hosts.get(0);
+  }
+
+  private SharedObjects start(HostProcess host, String javaOptions) throws Exception {
+    String bridge = host.byLauncher(javaOptions).start().awaitReady().getString("bridge");
+    return await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+  }
+
+  private static SharedQueue<String> queue(SharedObjects client) {
+    return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
+  }
+
+  /** Each job has an error of its own, and they become due in another order than they came. */
+  private static void putAndFail(SharedQueue<String> queue, int jobs, int bytes) throws Exception {
+    NumberedJobs.call(jobs / AT_ONCE, 2, i -> queue.putMany(Collections.nCopies(AT_ONCE, "x".repeat(bytes))));
+    for (int failed = 0; failed < jobs;) {
+      List<Delivery<String>> some = await(queue.leaseMany(AT_ONCE, HOUR_MS, Wait.none()), "leases");
+      NumberedJobs.call(some.size(), AT_ONCE, i -> queue.fail(some.get(i).id(), "e".repeat(500) + some.get(i).id(),
+          true, HOUR_MS + some.get(i).id() * 7_919 % HOUR_MS));
+      failed += some.size();
+    }
+  }
+
+  private static long bytesOf(File file) {
+    File[] inside = file.listFiles();
+    return inside == null ? file.length() : Stream.of(inside).mapToLong(RestartHeapIT::bytesOf).sum();
+  }
+
+  private void clearAndAwaitTheSpace(SharedQueue<String> queue, int jobs) throws Exception {
+    assertThat(await(queue.job(jobs / 2), "a job").orElseThrow().error()).contains("e".repeat(500) + jobs / 2);
+    assertThat(await(queue.clear(), "the end of the backlog")).isEqualTo(jobs);
+    for (HostProcess host : hosts) {
+      Events.until(() -> bytesOf(host.data().toFile()) < 20 << 20, "the space of the backlog");
+      assertThat(host.log()).doesNotContain("OutOfMemory");
+    }
+  }
+
+  @Test
+  void aBacklogWhoseJobsAllFailOutlivesAKillAndItsSpaceComesBack() throws Exception {
+    HostProcess host = single();
+    SharedObjects client = start(host, SMALL);
+    putAndFail(queue(client), 200_000, 1_000);
+    await(client.close(), "the end of the session");
+    host.kill();
+    clearAndAwaitTheSpace(queue(start(host, SMALL)), 200_000);
+  }
+
+  @Test
+  @StartsCluster
+  void soItIsInFollowers() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      cluster.add(3, "--expect", "3").forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
+      cluster.startAll();
+      SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
+      putAndFail(queue, 14_000, 10_000);
+      HostProcess follower = cluster.others().get(0);
+      follower.kill();
+      follower.start().awaitReady();
+      clearAndAwaitTheSpace(queue, 14_000);
+    }
+  }
+
+  private static void fillDicts(SharedObjects client, int entries) throws Exception {
+    String text = "x".repeat(20_000);
+    NumberedJobs.call(entries, 10, i -> client.dict("dict" + i % 30, Integer.class, String.class).set(i, text));
+  }
+
+  /** Returns the option that it has advised. */
+  private static String failToStart(HostProcess host) throws Exception {
+    assertThat(host.byLauncher(SMALL).start().awaitExit()).as(host::log).isEqualTo(1);
+    String log = host.log();
+    Matcher advice = Pattern.compile("does not fit into its heap.*HOLDFAST_JAVA_OPTS=(-Xmx\\d{3}m)").matcher(log);
+    assertThat(advice.find()).as(log).isTrue();
+    assertThat(log).doesNotContain("delete", "drop", "empty data directory");
+    return advice.group(1);
+  }
+
+  @Test
+  void aHostThatHasFilledItsHeapStartsWithItAndOneWithMoreDataSaysWhatItNeeds() throws Exception {
+    HostProcess host = single();
+    SharedObjects first = start(host, SMALL);
+    assertThatThrownBy(() -> fillDicts(first, 10_000)).hasMessageContaining("memory is nearly full");
+    host.kill();
+    start(host, SMALL);
+    host.kill();
+
+    fillDicts(start(host, LARGE), 10_000);
+    host.kill();
+    SharedObjects last = start(host, failToStart(host));
+    assertThat(await(last.dict("dict9", Integer.class, String.class).length(), "a size")).isEqualTo(334);
+  }
+
+  @Test
+  @StartsCluster
+  void soDoesAHostWithPartitions() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      HostProcess host = cluster.add(1, "--expect", "1", "--partitions", "6").get(0).host().byLauncher(LARGE);
+      hosts.add(host);
+      cluster.startAll();
+      fillDicts(cluster.connect(vertx, host), 10_000);
+      host.kill();
+      host.byLauncher(failToStart(host)).start().awaitReady();
+    }
+  }
+}
