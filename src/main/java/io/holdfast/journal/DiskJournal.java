@@ -6,6 +6,7 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
+import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
@@ -49,6 +51,8 @@ public class DiskJournal implements Journal {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
+  private static final long ROOMY_HEAP_BYTES = 768L << 20;
+  private static final int MOST_HEAP_FOR_EACH_BYTE = 16;
 
   private final JournalDisk disk;
   private final JournalLock lock;
@@ -134,10 +138,20 @@ public class DiskJournal implements Journal {
     var telling = disk.patient().scheduleAtFixedRate(() -> progress.accept(new ReplayProgress(replica.objects(),
         replica.facts(), bytesRead.get(), bytes, (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
         TELL_PROGRESS_MS, TimeUnit.MILLISECONDS);
-    reading = new LogReplay(disk.files(), replica::replay, more ->
-        percentRead = (int) (100 * bytesRead.addAndGet(more) / Math.max(1, bytes)));
+    LongConsumer read = more -> percentRead = (int) (100 * bytesRead.addAndGet(more) / Math.max(1, bytes));
+    boolean readsTwice = isTight(bytes, Runtime.getRuntime().maxMemory());
+    reading = readsTwice ? new LogReplay(disk.files(), record -> { }, more -> { })
+        : new LogReplay(disk.files(), replica::replay, read);
     try {
-      continueLog(reading.run(), reading.replayed(), replica);
+      long term = reading.run();
+      long last = reading.getLastAppliedTermIndex().getIndex();
+      EntryReplay replayed = reading.replayed();
+      writer = new LogWriter(SegmentWriter.after(last, disk.files()), term, new Written());
+      if (readsTwice) {
+        closeRatis();
+        JournalWalk.replay(disk.files(), last, entry -> { }, replica::replay, read);
+      }
+      continueLog(term, replayed, replica);
     } finally {
       telling.cancel(false);
       starter.execute(this::closeRatis); // takes a second; the host already serves calls
@@ -146,10 +160,16 @@ public class DiskJournal implements Journal {
     replica.own();
   }
 
+  /**
+   * Ratis keeps three segments of the log in the heap, which a running host has for its objects. Where that may matter,
+   * they are restored only after Ratis is closed.
+   */
+  private static boolean isTight(long journalBytes, long heapBytes) {
+    return heapBytes < ROOMY_HEAP_BYTES && journalBytes > heapBytes / MOST_HEAP_FOR_EACH_BYTE;
+  }
+
   private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
     disk.head().follow(replayed.protocol(), replayed.numbers());
-    writer = new LogWriter(SegmentWriter.after(reading.getLastAppliedTermIndex().getIndex(), disk.files()), term,
-        new Written());
     RecordQueue waiting = disk.queue(term, writer);
     snapshots = new Snapshots(disk, replayed, replica, waiting,
         new LogShortener(disk.files(), disk.snapshotter())::run);

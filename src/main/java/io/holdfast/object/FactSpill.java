@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -41,7 +42,7 @@ public final class FactSpill {
   private final Pager pager;
   private final Consumer<Runnable> undos;
   private final Set<SpillableFact> unwritten = new LinkedHashSet<>(0); // the oldest first
-  private final List<SpillableFact> removed = new ArrayList<>(0); // since the last turn; an undo may add them again
+  private final ArrayList<SpillableFact> removed = new ArrayList<>(0); // since the last turn; an undo may add them again
   private final List<SpillableFact> loaded = new ArrayList<>(0); // for this turn
   private final Set<SpillFile> files = ConcurrentHashMap.newKeySet(0); // any thread may close
   private final Set<SpillFile> sparse = new LinkedHashSet<>(0);
@@ -79,13 +80,26 @@ public final class FactSpill {
   /** The disk need not have it any more. It stays in the heap if it is there. */
   public void remove(SpillableFact one) {
     if (one.mayLeave) {
-      one.mayLeave = false;
-      if (one.file == null) {
-        needsNoWrite(one);
-      } else {
-        removed.add(one);
-      }
+      release(one);
       undos.accept(() -> add(one));
+    }
+  }
+
+  /** As {@link #remove}, with one undo for all: there may be no heap for more. */
+  public void removeAll(Collection<? extends SpillableFact> all) {
+    List<? extends SpillableFact> added = all.stream().filter(one -> one.mayLeave).toList();
+    if (!added.isEmpty()) {
+      added.forEach(this::release);
+      undos.accept(() -> added.forEach(this::add));
+    }
+  }
+
+  private void release(SpillableFact one) {
+    one.mayLeave = false;
+    if (one.file == null) {
+      needsNoWrite(one);
+    } else {
+      removed.add(one);
     }
   }
 
@@ -193,6 +207,7 @@ public final class FactSpill {
       removed.stream().filter(one -> !one.mayLeave).forEach(this::leaveFile);
       loaded.clear();
       removed.clear();
+      removed.trimToSize();
       loadedBytes = 0;
     }
     arrangedBytes = unwrittenBytes;

@@ -234,10 +234,11 @@ public final class Pager {
    * While it {@link #lacksHeap}, an object may still keep a little of what it reads. So consumers that finish their
    * items go on, whatever else has filled the heap.
    *
-   * @param kept what it has read and keeps, beside what it needs to find the facts of its spill
+   * @param kept what it has read and keeps
+   * @param indexBytes the heap that it needs to find what it has read and written again
    */
-  public void requireLittleInHeap(Stream<Value> kept, String what, String waysOut) {
-    if (exceeds(kept, windowBytes - spill.indexBytes())) {
+  public void requireLittleInHeap(Stream<Value> kept, long indexBytes, String what, String waysOut) {
+    if (exceeds(kept, windowBytes - indexBytes)) {
       throw noHeap("'" + live.name + "' needs a part of it for " + what, waysOut);
     }
   }

@@ -217,6 +217,11 @@ final class PagedOrder implements QueueOrder {
   }
 
   @Override
+  public long indexBytes() {
+    return pages.stream().mapToLong(QueuePage::indexBytes).sum();
+  }
+
+  @Override
   public long itemsOnDisk() {
     return pages.stream().mapToLong(QueuePage::onDisk).sum();
   }

@@ -53,8 +53,8 @@ final class QueueDelays extends TimedState implements KeptTimes {
 
   private final UndoLog undos;
   private final LongConsumer whenDue;
-  private final NavigableSet<Delay> byArrival = new TreeSet<>(BY_ARRIVAL);
-  private final NavigableSet<Delay> byEnd = new TreeSet<>(BY_END); // empty until the object serves
+  private NavigableSet<Delay> byArrival = new TreeSet<>(BY_ARRIVAL);
+  private NavigableSet<Delay> byEnd = new TreeSet<>(BY_END); // empty until the object serves
   private FactSpill spill = FactSpill.NONE;
   private DelayDate undated = new DelayDate();
   private DelayDate latestDate = new DelayDate(); // of a snapshot
@@ -151,9 +151,18 @@ final class QueueDelays extends TimedState implements KeptTimes {
   }
 
   void clear() {
-    while (!byArrival.isEmpty()) {
-      remove(byArrival.first().arrival);
-    }
+    NavigableSet<Delay> allByArrival = byArrival;
+    NavigableSet<Delay> allByEnd = byEnd;
+    int withoutDate = undated.delays;
+    spill.removeAll(byArrival);
+    byArrival = new TreeSet<>(BY_ARRIVAL);
+    byEnd = new TreeSet<>(BY_END);
+    undated.delays = 0;
+    undos.add(() -> {
+      byArrival = allByArrival;
+      byEnd = allByEnd;
+      undated.delays = withoutDate;
+    });
   }
 
   /** Says anew which items may leave the heap. The others must be there. It is never undone. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -35,7 +34,7 @@ final class QueueErrors {
   }
 
   private final UndoLog undos;
-  private final NavigableMap<Long, LastError> errors = new TreeMap<>();
+  private NavigableMap<Long, LastError> errors = new TreeMap<>();
   private FactSpill spill = FactSpill.NONE;
 
   QueueErrors(UndoLog undos) {
@@ -101,8 +100,13 @@ final class QueueErrors {
     }
   }
 
-  void dropAllBut(Set<Long> kept) {
-    errors.keySet().stream().filter(arrival -> !kept.contains(arrival)).toList().forEach(this::remove);
+  /** @param leased their errors are not in the spill */
+  void dropAllBut(Stream<Long> leased) {
+    NavigableMap<Long, LastError> all = errors;
+    spill.removeAll(all.values());
+    errors = new TreeMap<>();
+    leased.filter(all::containsKey).forEach(arrival -> errors.put(arrival, all.get(arrival)));
+    undos.add(() -> errors = all);
   }
 
   /** See {@link FactSpill#snapshot}. */

@@ -100,6 +100,11 @@ interface QueueOrder {
   default void arrange() {
   }
 
+  /** See {@link QueuePage#indexBytes}. */
+  default long indexBytes() {
+    return 0;
+  }
+
   default long itemsOnDisk() {
     return 0;
   }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class QueuePage {
   static final int ABSENT = -1;
+  private static final int RUN_BYTES = 40;
 
   /** Items from this position on that arrived one after the other. Most pages are one run. */
   private record ItemRun(int position, long arrival, int length, int deliveries) {
@@ -66,6 +67,11 @@ final class QueuePage {
 
   int size() {
     return size;
+  }
+
+  /** About the heap that it takes beyond the usual, because its items did not arrive one after the other. */
+  long indexBytes() {
+    return (runs.size() - 1L) * RUN_BYTES;
   }
 
   boolean isWhole() {

@@ -52,7 +52,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -163,10 +162,11 @@ final class QueueState {
   /** The same if the items stay in the heap: leased, and then perhaps delayed or dead. */
   void requireHeapToKeep() {
     if (pager != null && pager.lacksHeap()) {
-      pager.requireLittleInHeap(Stream.concat(leases.values().stream().map(Lent::item),
-          deadLetters.from(0).map(Letter::item)), "its " + leases.size() + " leased, " + delays.size()
-          + " delayed and " + deadLetters.size() + " dead items", "Acknowledge leased items, take dead letters out, "
-          + "wait until delayed items are due, take items with get");
+      Stream<Value> kept = Stream.concat(leases.values().stream().map(Lent::item),
+          deadLetters.from(0).map(Letter::item));
+      pager.requireLittleInHeap(kept, spill.indexBytes() + items.indexBytes(), "items that were delivered or delayed: "
+          + leases.size() + " leased, " + delays.size() + " delayed, " + deadLetters.size() + " dead",
+          "Acknowledge leased items, take dead letters out, wait until delayed items are due, take items with get");
     }
   }
 
@@ -566,7 +566,7 @@ final class QueueState {
     undos.clear(blocked);
     keys.dropAllBut(leased());
     groups.dropAllBut(leased());
-    errors.dropAllBut(leased().collect(Collectors.toSet()));
+    errors.dropAllBut(leased());
   }
 
   private Stream<Long> leased() {

@@ -90,10 +90,10 @@ class RestartHeapIT {
   void aBacklogWhoseJobsAllFailOutlivesAKillAndItsSpaceComesBack() throws Exception {
     HostProcess host = single();
     SharedObjects client = start(host, SMALL);
-    putAndFail(queue(client), 200_000, 1_000);
+    putAndFail(queue(client), 100_000, 2_000);
     await(client.close(), "the end of the session");
     host.kill();
-    clearAndAwaitTheSpace(queue(start(host, SMALL)), 200_000);
+    clearAndAwaitTheSpace(queue(start(host, SMALL)), 100_000);
   }
 
   @Test
@@ -122,7 +122,7 @@ class RestartHeapIT {
     String log = host.log();
     Matcher advice = Pattern.compile("does not fit into its heap.*HOLDFAST_JAVA_OPTS=(-Xmx\\d{3}m)").matcher(log);
     assertThat(advice.find()).as(log).isTrue();
-    assertThat(log).doesNotContain("delete", "drop", "empty data directory");
+    assertThat(log).doesNotContain("delete", "drop", "empty data directory", "a bug");
     return advice.group(1);
   }
 

@@ -28,7 +28,7 @@ public final class ReplayHeap {
   private static final Runtime JVM = Runtime.getRuntime();
   private static final long HEAP_BYTES = JVM.maxMemory();
   /** More than a running host lets its objects take. */
-  private static final long FULL_BYTES = HEAP_BYTES / 100 * 96;
+  private static final long FULL_BYTES = HEAP_BYTES / 100 * 97;
   /** Less of a journal cannot fill the heap. */
   private static final long HARMLESS_BYTES = HEAP_BYTES / 100;
   private static final int AROUND_RECORD = 48;
@@ -140,7 +140,8 @@ public final class ReplayHeap {
   /** Whether some thread may have run out of memory, and the replay has stopped since. */
   private boolean hasStalled() {
     long read = readBytes.get();
-    stalledLooks = untilExhausted.get() == null && read == readAtLook ? stalledLooks + 1 : 0;
+    boolean wasExhausted = untilExhausted.get() == null && used() > HEAP_BYTES / 3 * 2;
+    stalledLooks = wasExhausted && read == readAtLook ? stalledLooks + 1 : 0;
     readAtLook = read;
     return stalledLooks >= STALLED_LOOKS;
   }

@@ -33,7 +33,7 @@ public final class Shrinkage {
     sinceNs = changedNs;
   }
 
-  /** Called regularly. After a snapshot that has failed, it says so again half a minute later. */
+  /** Called regularly. Until a snapshot is complete, it says so again each half minute. */
   public boolean callsForSnapshot() {
     long now = nanos.getAsLong();
     long freed = disk.scratch().freedBytes();

@@ -127,8 +127,8 @@ public final class Snapshots {
     queue.goOn();
     boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
     boolean hasRested = System.nanoTime() - restUntilNs >= 0;
-    if ((mayFit && hasRested || !busy.get() && neededBytes == 0 && shrinkage.callsForSnapshot()) && queue.isOpen()
-        && busy.compareAndSet(false, true)) {
+    if ((mayFit && hasRested || grown && !busy.get() && neededBytes == 0 && shrinkage.callsForSnapshot())
+        && queue.isOpen() && busy.compareAndSet(false, true)) {
       make();
     }
   }
