@@ -42,7 +42,7 @@ public final class FactSpill {
   private final Pager pager;
   private final Consumer<Runnable> undos;
   private final Set<SpillableFact> unwritten = new LinkedHashSet<>(0); // the oldest first
-  private final ArrayList<SpillableFact> removed = new ArrayList<>(0); // since the last turn; an undo may add them again
+  private final ArrayList<SpillableFact> removed = new ArrayList<>(0); // in this turn; an undo may add them again
   private final List<SpillableFact> loaded = new ArrayList<>(0); // for this turn
   private final Set<SpillFile> files = ConcurrentHashMap.newKeySet(0); // any thread may close
   private final Set<SpillFile> sparse = new LinkedHashSet<>(0);

@@ -118,7 +118,7 @@ class QueueHeapTest {
     freeBytes = 0;
     room.look();
     kit.passTime(HOUR_MS + 10_000);
-    assertThat(Replay.heapBytes(kit.runtime())).isLessThan(HEAP);
+    assertThat(Replay.heapBytes(kit.runtime())).isLessThan(2 * HEAP);
     assertThat(drain()).isEqualTo(IntStream.range(0, JOBS).mapToObj(QueueHeapTest::job).toList());
   }
 

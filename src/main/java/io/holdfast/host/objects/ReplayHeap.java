@@ -46,9 +46,9 @@ public final class ReplayHeap {
   private volatile HeapTooSmall refusal; // of the start; null while its data fits
   private volatile long usedBefore; // about, without any data
   private volatile byte[] reserve; // is given up to make the message
+  private volatile Reference<Object> untilExhausted; // the JVM clears it before it throws an OutOfMemoryError
 
   // of the thread that looks
-  private Reference<Object> untilExhausted; // the JVM clears it before it throws an OutOfMemoryError
   private Reference<Object> untilCollected; // null unless the heap has been full at each look since it was made
   private long readAtLook;
   private int stalledLooks;
@@ -61,10 +61,8 @@ public final class ReplayHeap {
   /** Returns the outcome of the start, or {@link HeapTooSmall} as soon as that is known. */
   public Future<Void> watch(Future<?> starting) {
     starting.onComplete(done -> start.tryComplete(), failure -> {
-      for (Throwable why = failure; why != null && refusal == null; why = why.getCause()) {
-        if (why instanceof OutOfMemoryError && isWatching.get()) {
-          giveUp();
-        }
+      if (untilExhausted != null && untilExhausted.get() == null) { // whoever has failed may not say why
+        giveUp();
       }
       start.tryFail(refusal == null ? failure : refusal);
     });
