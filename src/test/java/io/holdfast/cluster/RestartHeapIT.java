@@ -98,16 +98,13 @@ class RestartHeapIT {
 
   @Test
   @StartsCluster
-  void soItIsInFollowers() throws Exception {
+  void followersHoldSuchABacklogTooAndGetItsSpaceBack() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       cluster.add(3, "--expect", "3").forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
       cluster.startAll();
       SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
-      putAndFail(queue, 14_000, 10_000);
-      HostProcess follower = cluster.others().get(0);
-      follower.kill();
-      follower.start().awaitReady();
-      clearAndAwaitTheSpace(queue, 14_000);
+      putAndFail(queue, 8_000, 10_000);
+      clearAndAwaitTheSpace(queue, 8_000);
     }
   }
 

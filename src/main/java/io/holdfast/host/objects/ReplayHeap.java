@@ -51,6 +51,7 @@ public final class ReplayHeap {
   // of the thread that looks
   private Reference<Object> untilCollected; // null unless the heap has been full at each look since it was made
   private long readAtLook;
+  private boolean wasExhausted; // the heap may be free again, because Ratis closes a log that has failed
   private int stalledLooks;
 
   /** @param storedBytes the size of all logs and snapshots of this host; may block */
@@ -138,7 +139,7 @@ public final class ReplayHeap {
   /** Whether some thread may have run out of memory, and the replay has stopped since. */
   private boolean hasStalled() {
     long read = readBytes.get();
-    boolean wasExhausted = untilExhausted.get() == null && used() > HEAP_BYTES / 3 * 2;
+    wasExhausted |= untilExhausted.get() == null && used() > HEAP_BYTES / 3 * 2;
     stalledLooks = wasExhausted && read == readAtLook ? stalledLooks + 1 : 0;
     readAtLook = read;
     return stalledLooks >= STALLED_LOOKS;
