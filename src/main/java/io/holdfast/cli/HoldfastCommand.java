@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.journal.HeapTooSmall;
 import io.vertx.core.Future;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -113,6 +114,9 @@ public final class HoldfastCommand {
     } else if (failure instanceof NoConnection) {
       terminal.say(oneLine(failure.getMessage()));
       return ExitCode.NO_CONNECTION;
+    } else if (failure instanceof HeapTooSmall) {
+      terminal.say(failure.getMessage());
+      return ExitCode.FAILED;
     }
     if (failure instanceof HoldfastException refused) {
       terminal.say(oneLine(refused.toString()));

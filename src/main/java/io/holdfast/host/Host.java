@@ -369,7 +369,7 @@ public final class Host implements Shareable {
     } else {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
-    return started.compose(connected -> address.open()).compose(open -> directory.ready())
+    return partitions.heap().watch(started.compose(connected -> address.open()).compose(open -> directory.ready()))
         .compose(reached -> actors.offered().look()).map(this)
         .recover(failed -> stop().transform(stopped -> Future.failedFuture(failed)));
   }

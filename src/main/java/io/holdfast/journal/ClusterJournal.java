@@ -18,6 +18,7 @@ import io.holdfast.journal.raft.Ownership;
 import io.holdfast.journal.raft.VoterAddresses;
 import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterServer;
+import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.LinkTaker;
 import io.holdfast.journal.write.ReplicatedLog;
@@ -140,6 +141,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       disk.files().tidyArrived();
       disk.scratch().empty();
       prepareFiles(disk.files());
+      disk.room().look();
       for (Note note : Note.values()) {
         notes.put(note, Files.exists(fileOf(note)) ? Files.readAllLines(fileOf(note), StandardCharsets.ISO_8859_1)
             : List.of());
@@ -149,8 +151,14 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
           this::noteVote));
       setAddress(VoterIds.hostOf(id()), host, port);
+      Shrinkage shrinkage = new Shrinkage(disk, System::nanoTime);
       disk.watchRoom(() -> {
-        Optional.ofNullable(server.owner()).ifPresent(owner -> owner.snapshots().makeRoom());
+        Ownership owner = server.owner();
+        if (owner != null) {
+          owner.snapshots().makeRoom();
+        } else if (shrinkage.callsForSnapshot() && server.info().isPresent()) {
+          server.shorten();
+        }
         repair.tryAgain();
         server.arriving().look();
       });
@@ -262,6 +270,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public Optional<Scratch> scratch() {
     return Optional.of(disk.scratch());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public long storedBytes() {
+    return DiskJournal.storedBytes(disk.options().getDirectory());
   }
 
   @Override

@@ -100,7 +100,7 @@ final class OwnCopy {
   private void failed(String what, Throwable why, List<String> founders) {
     ReplicatedLog broken = log;
     log = null;
-    if (local.router().isClosed()) {
+    if (local.router().isClosed() || local.partitions().heap().hasEndedStart()) {
       return; // the host is stopping
     }
     failure = "its copy of partition " + partition + " could not be " + what + " (" + why.getMessage() + ")";

@@ -44,7 +44,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class LocalObjects {
   /** Of those that a journal has brought back: so many are being deployed at a time. */
   private static final int WOKEN_AT_ONCE = 64;
-  static final String SHORT_OF_MEMORY = "the host's memory is nearly full; drop objects, or give the host a larger "
+  static final String SHORT_OF_MEMORY = "the host's memory is nearly full; take items out, or give the host a larger "
       + "heap (-Xmx)";
 
   private final Vertx vertx;

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.LoggedSessions;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.HeapTooSmall;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
@@ -44,13 +45,15 @@ public final class Partition implements Replica {
   private final HostedActors actors;
   private final PartitionEvents events;
   private final PartitionLayout firstLayout;
+  private final ReplayHeap heap;
   private volatile ReplayedState replayed; // null while its objects run
   private volatile PartitionLayout layout; // while they do: the latest that the log was given
   private volatile Set<String> dormantTypes = Set.of(); // when they began to run
 
   /** @param firstLayout undivided for partition 0, whose log has the layout */
   Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices services,
-      LoggedSessions sessions, PartitionEvents events) {
+      LoggedSessions sessions, PartitionEvents events, ReplayHeap heap) {
+    this.heap = heap;
     this.index = index;
     this.firstLayout = firstLayout;
     this.services = services;
@@ -90,7 +93,12 @@ public final class Partition implements Replica {
 
   @Override
   public void replay(StoredRecord record) {
-    replayed.replay(record);
+    try {
+      heap.replay(record, replayed::replay);
+    } catch (HeapTooSmall e) {
+      begin(); // which frees the heap; the log replays nothing more
+      throw e;
+    }
     if (record instanceof PartitionLayout read) {
       events.layoutRead(read);
     }

@@ -30,6 +30,7 @@ public final class Partitions {
   private final SessionTable sessions;
   private final Directory directory;
   private final Clock clock;
+  private final ReplayHeap heap;
   private final Map<Integer, Partition> copies = new ConcurrentHashMap<>();
 
   /** @param services with the journal of partition 0 */
@@ -39,6 +40,7 @@ public final class Partitions {
     this.sessions = sessions;
     this.directory = directory;
     this.clock = clock;
+    heap = new ReplayHeap(services.journal()::storedBytes);
     host.objects().keepIn(index -> find(index).map(Partition::services).orElse(null));
   }
 
@@ -49,6 +51,10 @@ public final class Partitions {
 
   public KnownTypes types() {
     return host.types();
+  }
+
+  public ReplayHeap heap() {
+    return heap;
   }
 
   public Partition first() {
@@ -73,7 +79,7 @@ public final class Partitions {
   private Partition add(int index, PartitionLayout layout, Journal log, LoggedSessions ledger) {
     PartitionEvents events = directory.events(index);
     Partition copy = new Partition(index, layout, host, services.with(log, ledger,
-        () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), ledger, events);
+        () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), ledger, events, heap);
     copies.put(index, copy);
     return copy;
   }

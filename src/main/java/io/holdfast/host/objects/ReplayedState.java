@@ -10,6 +10,7 @@ import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
@@ -27,11 +28,16 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.QuotaAccount;
+import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,11 +51,14 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ReplayedState {
+  private static final int LARGE_ANSWER = 256;
+
   private final KnownTypes types;
   private final ObjectServices services;
   private final StandIns standIns;
   private final SessionRegistry sessions = new SessionRegistry();
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
+  private final Map<String, Set<Long>> largeAnswers = new HashMap<>(); // the objects that keep some, by session
   private final ReplayedActors actors;
   private final AtomicLong facts = new AtomicLong();
   private volatile PartitionLayout layout;
@@ -139,6 +148,11 @@ public final class ReplayedState {
       sessions.opened(opened);
     } else if (record instanceof SessionEnded ended) {
       sessions.ended(ended.session());
+      for (long incarnation : Objects.requireNonNullElse(largeAnswers.remove(ended.session()), Set.<Long>of())) {
+        if (restored.get(incarnation) instanceof Loaded object) {
+          object.verticle().runtime().replayEndOf(ended.session());
+        }
+      }
     } else if (record instanceof SessionFloor floor) {
       sessions.advance(floor.session(), floor.floor());
     } else if (record instanceof PartitionLayout read && read.version() > layout.version()) {
@@ -150,6 +164,12 @@ public final class ReplayedState {
     RestoredObject object = restored.get(incarnation);
     if (object != null) {
       object.replay(record);
+      for (Answer answer : record instanceof Turn turn ? turn.answers()
+          : record instanceof Kept kept ? kept.answers() : List.<Answer>of()) {
+        if (answer.result() != null && Weight.of(answer.result(), LARGE_ANSWER) >= LARGE_ANSWER) {
+          largeAnswers.computeIfAbsent(answer.session(), first -> new HashSet<>()).add(incarnation);
+        }
+      }
     } else if (!(record instanceof Kept kept) || isActor(kept.made())) {
       actors.replay(record); // or it was dropped while the snapshot was made, and its end follows
     }

@@ -1,5 +1,6 @@
 package io.holdfast.journal.raft;
 
+import io.holdfast.journal.HeapTooSmall;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.MalformedRecord;
@@ -107,13 +108,16 @@ public final class LogRepair {
 
   /** The log has something that this host cannot read, so it applies nothing more. */
   void cannotRead(Throwable why) {
-    if (!(why instanceof MalformedRecord) && renew(why)) {
+    boolean saysAll = why instanceof MalformedRecord || why instanceof HeapTooSmall;
+    if (!saysAll && renew(why)) {
       return; // probably for the same reason. If not, it happens again when the log is open again
     }
-    unreadable = why instanceof MalformedRecord ? why.getMessage() : why.toString();
+    unreadable = saysAll ? why.getMessage() : why.toString();
     failure.set(why);
-    log.error("the log cannot be read, so this host stops to follow it: {}. If its version is right, run 'holdfast "
-        + "journal check', or remove it from the cluster and add it again with an empty data directory", unreadable);
+    log.error("the log cannot be read, so this host stops to follow it: {}{}", unreadable,
+        why instanceof HeapTooSmall ? "" : why instanceof OutOfMemoryError ? ". Give it a larger heap (-Xmx)"
+            : ". If its version is right, run 'holdfast journal check', or remove it from the cluster and add it "
+            + "again with an empty data directory");
     log.debug("the log cannot be read", why);
     JournalThreads.call(worker, () -> { // else it could become the owner of objects that it does not have
       server.removeGroup();

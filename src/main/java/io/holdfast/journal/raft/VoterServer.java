@@ -187,7 +187,7 @@ public final class VoterServer {
   }
 
   /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */
-  void shorten() {
+  public void shorten() {
     reply(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(self, server.getId(), GROUP,
         requests.incrementAndGet(), LONGEST_REQUEST_MS))).onFailure(e -> {
           // Ratis lets the timer of an earlier request fail a later one, and refuses requests while it closes
