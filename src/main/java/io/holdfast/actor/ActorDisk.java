@@ -35,6 +35,10 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
 
     /** @throws IOException if these bytes should not be written */
     void takeRoom(long bytes) throws IOException;
+
+    /** See {@link Scratch#lost}. */
+    default void lost(IOException why) {
+    }
   }
 
   /** It has threads of its own: a long write must hold up neither a call nor the queues that use the directory. */
@@ -48,6 +52,11 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
       @Override
       public void takeRoom(long bytes) throws IOException {
         scratch.takeRoom(bytes);
+      }
+
+      @Override
+      public void lost(IOException why) {
+        scratch.lost(why);
       }
     };
     return new ActorDisk(space, 4 * Math.min(scratch.spillBytes(), Runtime.getRuntime().maxMemory() / 40),

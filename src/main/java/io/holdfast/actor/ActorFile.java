@@ -339,7 +339,18 @@ final class ActorFile {
     try {
       return with(pinned);
     } catch (UncheckedIOException first) { // a write that has failed at the same time closes the maps
-      return with(pinned);
+      return readAgain(pinned);
+    }
+  }
+
+  private <T> T readAgain(Function<ActorMaps, T> task) {
+    try {
+      return with(task);
+    } catch (UncheckedIOException e) {
+      if (!isClosed && !(e.getCause().getCause() instanceof OutOfMemoryError)) {
+        disk.space().lost(new IOException(e.getMessage(), e));
+      }
+      throw e;
     }
   }
 
@@ -397,7 +408,12 @@ final class ActorFile {
       delete();
       path = disk.space().newFile();
     }
-    maps = new ActorMaps(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt()), isUsed ? maps : null);
+    try {
+      maps = new ActorMaps(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt()), isUsed ? maps : null);
+    } catch (IOException emptied) { // also a write may find that out
+      disk.space().lost(emptied);
+      throw emptied;
+    }
   }
 
   private void delete() throws IOException {

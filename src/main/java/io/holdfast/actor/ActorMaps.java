@@ -33,7 +33,7 @@ final class ActorMaps {
     try {
       committed = store.getCurrentVersion();
       if (before != null && committed < before.committed) {
-        throw new IOException(file + " has lost what was written to it; restart this host, which makes it again");
+        throw new IOException(file + " has lost what was written to it");
       }
       store.setRetentionTime(0); // the file need not survive a power cut
       store.setVersionsToKeep(2);

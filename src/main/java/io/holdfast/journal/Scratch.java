@@ -47,6 +47,9 @@ public interface Scratch {
   /** The size of all files with facts. */
   long factBytes();
 
+  /** A file of another kind cannot be read. A voter of a cluster then makes all files again from its log. */
+  void lost(IOException why);
+
   /** The path for a file of another kind. Blocks. */
   Path newFile(String kind) throws IOException;
 

@@ -289,7 +289,7 @@ public final class Pager {
 
   Future<Void> readLater(DiskTask task, Future<Void> before) {
     return onDisk(task, before, "cannot be read from",
-        "The journal has them, too: repair the disk if need be, and restart this host.");
+        "The journal has them, too: try again. If that goes on, check the disk and restart this host.");
   }
 
   Future<Void> writeLater(DiskTask task, Future<Void> before) {

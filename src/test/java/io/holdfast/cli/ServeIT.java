@@ -410,6 +410,37 @@ class ServeIT {
 
   @ReleaseTest
   @Test
+  void aLongReplayExtendsTheTimeLimitOfSystemd() throws Exception {
+    Path notify = Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("systemd-notify"),
+        "#!/bin/sh\necho \"systemd hears $*\" >&2\ntouch heard\n");
+    assertThat(notify.toFile().setExecutable(true)).isTrue();
+    SourceCode.compile(directory.resolve("classes"), "shop.Till", """
+        package shop;
+        @io.holdfast.model.StateVersion(1)
+        public class Till implements io.holdfast.model.StateForm<Till.State> {
+          public record State(long cents) {}
+          public Till() throws Exception {
+            while (System.getenv("NOTIFY_SOCKET") != null && !new java.io.File("heard").exists()) { Thread.sleep(20); }
+          }
+          public State state() { return new State(1); }
+          public void restore(State state) {}
+        }
+        """);
+    String[] serve = {"serve", "--bridge", "127.0.0.1:0", "--classpath", "classes", "--declare", "jobs=queue",
+        "--deploy", "till=shop.Till"};
+    try (HoldfastProcess first = HoldfastProcess.start(directory, Map.of(), serve)) {
+      first.awaitBridge();
+      first.terminate().ended();
+    }
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("NOTIFY_SOCKET", "/run/systemd/notify", "PATH",
+        notify.getParent() + ":" + System.getenv("PATH")), serve)) {
+      assertThat(host.awaitError("systemd hears")).contains("EXTEND_TIMEOUT_USEC=900000000", "reading the journal");
+      assertThat(host.awaitError("systemd hears")).contains("--ready");
+    }
+  }
+
+  @ReleaseTest
+  @Test
   void aPortThatIsTakenIsNamed() throws Exception {
     try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0")) {
       String bridge = host.awaitBridge();

@@ -21,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
@@ -45,7 +46,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private final AtomicLong mostFactBytes = new AtomicLong(); // of which the journal still has the facts
   private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
   private int snapshots; // likewise
-  private boolean closed; // guarded by this
+  private volatile boolean closed; // written under the lock of this
+  private volatile Consumer<IOException> whenLost = why -> { };
 
   /** @param directory is created for the first file */
   ScratchDirectory(Path directory, long spillBytes, DiskRoom room) {
@@ -119,6 +121,18 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       throw new IOException("the disk is full: " + DiskRoom.megabytes(room.bytes()) + " free");
     }
     room.taken(bytes);
+  }
+
+  /** @param task hears of each file that is needed and cannot be read, on any thread */
+  public void whenLost(Consumer<IOException> task) {
+    whenLost = task;
+  }
+
+  @Override
+  public void lost(IOException why) {
+    if (!closed && !Thread.currentThread().isInterrupted()) {
+      whenLost.accept(why);
+    }
   }
 
   // ---------------------------------------------------------------- files of facts
@@ -197,11 +211,19 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     private final long number;
     private final int size;
     private final long sum;
+    private volatile boolean isObsolete;
 
     Written(long number, int size, long sum) {
       this.number = number;
       this.size = size;
       this.sum = sum;
+    }
+
+    IOException unreadable(IOException why) {
+      if (!isObsolete) {
+        lost(why);
+      }
+      return why;
     }
 
     Path file() {
@@ -215,7 +237,14 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
 
     @Override
     public List<byte[]> read() throws IOException {
-      Path file = file();
+      try {
+        return read(file());
+      } catch (IOException e) {
+        throw unreadable(e);
+      }
+    }
+
+    private List<byte[]> read(Path file) throws IOException {
       requireIntact(file, Files.size(file) == size);
       List<byte[]> facts = new ArrayList<>();
       try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file),
@@ -235,6 +264,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
 
     @Override
     public void delete() {
+      isObsolete = true;
       synchronized (obsolete) {
         obsolete.add(this);
         deleteObsolete();
@@ -279,6 +309,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
           requireIntact(file, (int) checksum(List.of(fact)) == sums[position]);
           facts.add(fact);
         }
+      } catch (IOException e) {
+        throw unreadable(e);
       }
       return facts;
     }
