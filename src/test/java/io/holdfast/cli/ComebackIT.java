@@ -147,7 +147,12 @@ class ComebackIT {
         assertThat(files.filter(file -> file.toFile().delete()).count()).isPositive();
       }
       int goal = taken.size() + JOBS / 4;
-      until("the queue goes on", () -> taken.addAll(client.run("call", "jobs", "get").out()) && taken.size() == goal);
+      until("the queue goes on", () -> {
+        if (taken.size() < goal) { // it may be asked once more
+          taken.addAll(client.run("call", "jobs", "get").out());
+        }
+        return taken.size() == goal;
+      });
       machine.process.awaitError("a scratch file in");
       machine.process.awaitError("works again");
       until("it is ready", () -> machine.health().getBoolean("ready"));

@@ -412,25 +412,29 @@ class ServeIT {
   @Test
   void aLongReplayExtendsTheTimeLimitOfSystemd() throws Exception {
     Path notify = Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("systemd-notify"),
-        "#!/bin/sh\necho \"systemd hears $*\" >&2\ntouch heard\n");
+        "#!/bin/sh\necho \"systemd hears $*\" >&2\n[ $1 = --ready ] || echo >heard\n");
     assertThat(notify.toFile().setExecutable(true)).isTrue();
+    assertThat(HoldfastProcess.startCommand(directory, Map.of(), List.of("mkfifo", "heard")).ended().code()).isZero();
     SourceCode.compile(directory.resolve("classes"), "shop.Till", """
         package shop;
         @io.holdfast.model.StateVersion(1)
         public class Till implements io.holdfast.model.StateForm<Till.State> {
           public record State(long cents) {}
+          private static boolean waits = System.getenv("NOTIFY_SOCKET") != null;
           public Till() throws Exception {
-            while (System.getenv("NOTIFY_SOCKET") != null && !new java.io.File("heard").exists()) { Thread.sleep(20); }
+            if (waits) { java.nio.file.Files.readString(java.nio.file.Path.of("heard")); }
+            waits = false;
           }
           public State state() { return new State(1); }
           public void restore(State state) {}
         }
         """);
-    String[] serve = {"serve", "--bridge", "127.0.0.1:0", "--classpath", "classes", "--declare", "jobs=queue",
-        "--deploy", "till=shop.Till"};
-    try (HoldfastProcess first = HoldfastProcess.start(directory, Map.of(), serve)) {
-      first.awaitBridge();
-      first.terminate().ended();
+    String[] serve = {"serve", "--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy", "till=shop.Till"};
+    for (String[] before : List.of(new String[] {"serve", "--bridge", "off", "--declare", "jobs=queue"}, serve)) {
+      try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), before)) {
+        host.awaitBridge();
+        host.terminate().ended();
+      }
     }
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("NOTIFY_SOCKET", "/run/systemd/notify", "PATH",
         notify.getParent() + ":" + System.getenv("PATH")), serve)) {

@@ -6,7 +6,6 @@ import io.holdfast.journal.write.ReplicatedLog.Note;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,7 +31,7 @@ final class FirstVoters {
   private final Scheduler clock;
   private final int expected;
   private final boolean isNew;
-  private String awaited; // the leader from which this host expects its vote
+  private List<String> awaited = List.of(); // the leader from which this host expects its vote
   private int awaitedSince; // in looks
   private int currentSince = Integer.MAX_VALUE; // in looks
 
@@ -52,12 +51,13 @@ final class FirstVoters {
   boolean isUpToDate() {
     if (log == null) {
       return true;
-    } else if (log.isVoter() || !Objects.equals(leadership.leader(), awaited)) { // this leader has had no time yet
-      awaited = leadership.leader();
+    } else if (log.isVoter() || !peers.claimants().equals(awaited) || awaited.isEmpty()) {
+      awaited = peers.claimants(); // that leader has had no time yet
       awaitedSince = peers.looks();
     }
     return log.isVoter() ? log.isCurrent() && !countsReplaced()
-        : log.hasVoted() || peers.looks() - awaitedSince > Peers.MOST_LOOKS || layouts.current().isDivided()
+        : log.hasVoted() || !log.note(Note.SPARE).isEmpty() || layouts.current().isDivided()
+            || peers.looks() - awaitedSince > Peers.MOST_LOOKS
             || peers.those(Peer::hasLog).size() >= Math.max(ENOUGH, expected);
   }
 
