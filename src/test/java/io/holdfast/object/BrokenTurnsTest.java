@@ -206,7 +206,7 @@ class BrokenTurnsTest {
   @Test
   void aBrokenObjectCanBeDropped() {
     call("throw_in", "apply");
-    assertThat(call("add").failure()).isInstanceOf(Broken.class).hasMessageContaining("drop");
+    assertThat(call("add").failure()).isInstanceOf(Broken.class).hasMessageContaining("restart the host");
     assertThat(call("drop").result()).isEqualTo(Value.none());
     assertThat(kit.isDropped()).isTrue();
     assertThat(call("get").failure()).isInstanceOf(ObjectGone.class);

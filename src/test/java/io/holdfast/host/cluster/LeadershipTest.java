@@ -67,7 +67,8 @@ class LeadershipTest {
   void aHandOverThatFailsGoesOnInItsTermUnlessAnotherLeaderHasSpoken() {
     onCore(() -> {
       leadership.takeOver(first);
-      assertThat(leadership.beginHandOver()).as("before it serves").isNull();
+      assertThat(leadership.beginHandOver()).as("before it serves").isSameAs(first);
+      assertThat(leadership.beginHandOver()).as("amid a hand-over").isNull();
       leadership.serve(first);
       assertThat(leadership.beginHandOver()).isSameAs(first);
       assertThat(leadership.leader()).isNull();
