@@ -13,6 +13,7 @@ import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Vertx;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,15 +97,22 @@ class RestartHeapIT {
     clearAndAwaitTheSpace(queue(start(host, SMALL)), 100_000);
   }
 
+  /** No snapshot is due, so the log that the follower replays is larger than its heap. */
   @Test
   @StartsCluster
-  void followersHoldSuchABacklogTooAndGetItsSpaceBack() throws Exception {
+  void soDoesThatOfAFollower() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
-      cluster.add(3, "--expect", "3").forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
+      Path settings = Files.writeString(directory.resolve("settings.json"),
+          "{\"journal\": {\"snapshotBytes\": 1000000000}}");
+      cluster.add(3, "--expect", "3", "--config", settings.toString())
+          .forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
       cluster.startAll();
       SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
-      putAndFail(queue, 8_000, 10_000);
-      clearAndAwaitTheSpace(queue, 8_000);
+      putAndFail(queue, 14_000, 10_000);
+      HostProcess follower = cluster.others().get(0);
+      follower.kill();
+      follower.start().awaitReady();
+      clearAndAwaitTheSpace(queue, 14_000);
     }
   }
 

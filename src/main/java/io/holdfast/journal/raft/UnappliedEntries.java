@@ -7,6 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +28,27 @@ final class UnappliedEntries {
   void forget(RaftServer.Division own, LogEntryProto entry) {
     try {
       transactions(own).remove(TermIndex.valueOf(entry));
-      if (bytes.addAndGet(entry.getSerializedSize()) >= EVICT_EVERY_BYTES) {
-        bytes.set(0);
-        CacheEviction.of(own.getRaftLog()).signal();
-      }
     } catch (ReflectiveOperationException e) {
       log.debug("this is another version of Ratis", e);
+    }
+    evictAfter(own.getRaftLog(), entry);
+  }
+
+  /**
+   * After a start, Ratis evicts no segment behind the snapshot until it has closed another one, so a replay would keep
+   * the whole log in the heap. But a committed entry is on this disk, and the segments before it are closed there. Does
+   * not block.
+   */
+  void evictAfter(RaftLog entries, LogEntryProto entry) {
+    if (bytes.addAndGet(entry.getSerializedSize()) >= EVICT_EVERY_BYTES) {
+      bytes.set(0);
+      try {
+        ((RaftLogIndex) field(field(entries, "fileLogWorker"), "safeCacheEvictIndex"))
+            .updateToMax(entries.getLastCommittedIndex() - 1, change -> { });
+        CacheEviction.of(entries).signal();
+      } catch (ReflectiveOperationException e) {
+        log.debug("this is another version of Ratis", e);
+      }
     }
   }
 

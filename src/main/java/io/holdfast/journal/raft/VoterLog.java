@@ -189,6 +189,9 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
         now.snapshots().written(own, TermIndex.valueOf(entry));
       } else {
         replay.entry(entry);
+        if (lastOnDisk() != RaftLog.INVALID_LOG_INDEX) { // else the log is being closed
+          unapplied.evictAfter(entries, entry);
+        }
         if (snapshots.isDue()) {
           server.shorten();
         }
