@@ -274,7 +274,11 @@ public final class FactSpill {
   private void enterFile(SpillableFact one, SpillFile file, int position) {
     if (one.file == null) {
       needsNoWrite(one);
-      one.fact = null;
+      if (live.object.turn().isInBatch()) { // its undo may need the fact in the heap
+        loaded.add(one);
+      } else {
+        one.fact = null;
+      }
     }
     leaveFile(one);
     one.file = file;

@@ -167,6 +167,10 @@ final class Turn {
     return hasParked;
   }
 
+  boolean isInBatch() {
+    return batch != null;
+  }
+
   /** From now on the operations of a batch run; null for an end of that. */
   void batch(CallBatch running) {
     batch = running;
