@@ -19,6 +19,7 @@ final class BatchMember {
   private final JoinCall call;
   private final Consumer<Runnable> leave;
   private CallBatch batch; // null before its first call
+  private boolean awaitedDisk; // in its latest call
 
   /** @param leave runs what ends the object's part as the end of its turn, and lets the object go */
   BatchMember(LiveObject live, Turn turn, JoinCall call, Consumer<Runnable> leave) {
@@ -58,12 +59,15 @@ final class BatchMember {
         if (batch == null) {
           batch = new CallBatch(live, turn);
           batch.begin();
+        } else if (awaitedDisk) {
+          live.object.catchUp(); // with what was due when the batch began, and had to be read first
         }
         result[0] = batch.run(next, done, passedOn);
       } catch (Throwable e) {
         failure[0] = e;
       }
     });
+    awaitedDisk = failure[0] instanceof PageFault;
     if (failure[0] != null) {
       throw failure[0];
     }

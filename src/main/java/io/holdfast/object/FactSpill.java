@@ -131,6 +131,11 @@ public final class FactSpill {
     }
   }
 
+  /** Ends the operation as if it had to wait for the disk: the object catches up, and it runs again. */
+  public void runAgain() {
+    throw new PageFault(Future.succeededFuture());
+  }
+
   /** How much heap the facts should take that are read at once without a call that asks for them. */
   public long batchBytes() {
     return pager == null ? 0 : Math.max(LEAST_FETCHED_BYTES, pager.pageBytes());

@@ -223,8 +223,9 @@ final class QueueDelays extends TimedState implements KeptTimes {
 
   /** Lets an operation wait until the first items that are due were read. They can be taken when it runs again. */
   void requireOverdue() {
-    if (isOverdue()) {
+    if (isOverdue() && spill.hasFiles()) {
       spill.require(overdue(), spill.batchBytes());
+      spill.runAgain(); // they have arrived since the queue caught up
     }
   }
 

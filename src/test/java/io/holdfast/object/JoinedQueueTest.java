@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.files.ScratchDirectory;
@@ -60,6 +61,32 @@ class JoinedQueueTest {
 
   private Value inBatch(String operation, Value... arguments) throws Throwable {
     return member.call(new BatchCall(operation, new ListValue(List.of(arguments))), 0, false);
+  }
+
+  @Test
+  void aJobThatIsDueIsTakenOnceItWasReadAndIsStillThereAfterAnUndo() throws Throwable {
+    call("put", LARGE, 0, HOUR_MS).result();
+    kit.holdWork();
+    kit.passTime(HOUR_MS);
+    join();
+    assertThatThrownBy(() -> inBatch("get_nowait")).isInstanceOf(PageFault.class);
+    kit.runWork();
+    assertThat(inBatch("get_nowait")).isEqualTo(LARGE);
+    member.undo(null);
+    kit.settle();
+    assertThat(call("get_nowait").result()).isEqualTo(LARGE);
+  }
+
+  @Test
+  void soIsOneThatArrivesAfterTheQueueHasCaughtUp() throws Throwable {
+    call("put", LARGE, 0, HOUR_MS).result();
+    kit.holdWork();
+    kit.passTime(HOUR_MS);
+    join();
+    inBatch("delayed");
+    kit.runWork();
+    assertThatThrownBy(() -> inBatch("get_nowait")).isInstanceOf(PageFault.class);
+    assertThat(inBatch("get_nowait")).isEqualTo(LARGE);
   }
 
   @Test
