@@ -121,9 +121,13 @@ public final class FactSpill {
   public void require(Stream<? extends SpillableFact> next, long heapBytes) {
     List<SpillableFact> missing = files.isEmpty() ? List.of() : onDiskOf(firstOf(next, heapBytes));
     if (!missing.isEmpty()) {
+      // As with pages, the first read is allowed: else a large fact could never be read. Unless it asks for all.
+      boolean isLimited = loadedBytes > 0 || heapBytes == Long.MAX_VALUE;
       loadedBytes += missing.stream().mapToLong(FactSpill::heapBytes).sum();
       loaded.addAll(missing);
-      pager.requireReadable(loadedBytes);
+      if (isLimited) {
+        pager.requireReadable(loadedBytes);
+      }
       Future<Void> read = load(missing);
       if (live.object.serves || read.failed()) {
         throw live.object.serves ? new PageFault(read) : new Pager.UnreadablePage(read.cause());

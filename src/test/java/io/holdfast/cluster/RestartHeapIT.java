@@ -11,6 +11,8 @@ import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
@@ -114,6 +116,14 @@ class RestartHeapIT {
       follower.start().awaitReady();
       clearAndAwaitTheSpace(queue, 14_000);
     }
+  }
+
+  @Test
+  void aDelayedJobThatSeemsLargerThanAQuarterOfTheHeapReachesAConsumerThatWaits() throws Exception {
+    SharedQueue<Value> queue = start(single(), SMALL).queue("large", Value.class);
+    Value job = new ListValue(Collections.nCopies(600_000, Value.none()));
+    await(queue.put(job, Wait.none(), 2_000), "a put");
+    assertThat(await(queue.get(Wait.forever()), "the job").equals(job)).isTrue();
   }
 
   private static void fillDicts(SharedObjects client, int entries) throws Exception {
