@@ -31,6 +31,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
   /** Its fact is a {@link HeldBack}. */
   private static final class Delay extends SpillableFact {
     final long arrival;
+    final boolean isRetry;
     long untilMs; // until the object serves, how long it lasts
     long number; // tells apart those that end at the same time
     DelayDate date;
@@ -38,6 +39,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
     Delay(long arrival, HeldBack item) {
       super(item);
       this.arrival = arrival;
+      isRetry = item != null && item.deliveries() > 0;
     }
 
     @Override
@@ -59,6 +61,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
   private DelayDate undated = new DelayDate();
   private DelayDate latestDate = new DelayDate(); // of a snapshot
   private long latest; // number
+  private int retries;
   private boolean isFetching;
 
   /** @param whenDue commits that the delay of this arrival has ended */
@@ -74,6 +77,11 @@ final class QueueDelays extends TimedState implements KeptTimes {
 
   int size() {
     return byArrival.size();
+  }
+
+  /** Whether some of the items were delivered before. */
+  boolean hasRetries() {
+    return retries > 0;
   }
 
   boolean has(long arrival) {
@@ -129,6 +137,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
   private void put(Delay delay) {
     byArrival.add(delay);
     delay.date.delays++;
+    retries += delay.isRetry ? 1 : 0;
     undos.add(() -> takeOut(delay));
     if (serving) {
       byEnd.add(delay);
@@ -147,6 +156,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
     byArrival.remove(delay);
     byEnd.remove(delay);
     delay.date.delays--;
+    retries -= delay.isRetry ? 1 : 0;
     undos.add(() -> put(delay));
   }
 
@@ -154,7 +164,9 @@ final class QueueDelays extends TimedState implements KeptTimes {
     NavigableSet<Delay> allByArrival = byArrival;
     NavigableSet<Delay> allByEnd = byEnd;
     int withoutDate = undated.delays;
+    int allRetries = retries;
     spill.removeAll(byArrival);
+    retries = 0;
     byArrival = new TreeSet<>(BY_ARRIVAL);
     byEnd = new TreeSet<>(BY_END);
     undated.delays = 0;
@@ -162,6 +174,7 @@ final class QueueDelays extends TimedState implements KeptTimes {
       byArrival = allByArrival;
       byEnd = allByEnd;
       undated.delays = withoutDate;
+      retries = allRetries;
     });
   }
 

@@ -164,7 +164,9 @@ final class QueueState {
     if (pager != null && pager.lacksHeap()) {
       Stream<Value> kept = Stream.concat(leases.values().stream().map(Lent::item),
           deadLetters.from(0).map(Letter::item));
-      pager.requireLittleInHeap(kept, spill.indexBytes() + items.indexBytes(), "items that were delivered or delayed: "
+      // Only retries let the index grow, and only leases let it shrink. So it counts until the last retry is due.
+      long indexBytes = delays.hasRetries() ? spill.indexBytes() + items.indexBytes() : 0;
+      pager.requireLittleInHeap(kept, indexBytes, "items that were delivered or delayed: "
           + leases.size() + " leased, " + delays.size() + " delayed, " + deadLetters.size() + " dead",
           "Acknowledge leased items, take dead letters out, wait until delayed items are due, take items with get");
     }

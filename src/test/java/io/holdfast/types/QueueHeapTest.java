@@ -165,6 +165,22 @@ class QueueHeapTest {
   }
 
   @Test
+  void aFullHeapLetsConsumersFinishJobsWithManyErrorsOnceTheyAreDue() {
+    begin();
+    call("put", "next year", 0, 9_000 * HOUR_MS).result();
+    putAll();
+    for (int i = 1; i < JOBS; i++) {
+      call("fail", part(call("lease", HOUR_MS).result(), "id"), "e".repeat(3_000), true, HOUR_MS).result();
+    }
+    kit.shortOfMemory(true);
+    assertThat(call("lease").failure()).hasMessageContaining("wait until delayed items are due");
+    kit.passTime(HOUR_MS);
+    for (int i = 0; i < JOBS; i++) {
+      call("acknowledge", part(call("lease").result(), "id")).result();
+    }
+  }
+
+  @Test
   void aFullHeapRefusesToKeepEverMoreAnswers() {
     begin();
     putAll();
