@@ -7,10 +7,12 @@ import io.holdfast.object.SpillableFact;
 import io.holdfast.types.QueueFact.HeldBack;
 import io.holdfast.value.Value;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +112,14 @@ final class QueueDelays extends TimedState implements KeptTimes {
 
   /** By arrival. May need the disk, from which it reads at once as many as take so much heap. */
   Stream<HeldBack> after(long arrival, int most, long heapBytes) {
-    NavigableSet<Delay> later = byArrival.tailSet(new Delay(arrival, null), false);
-    spill.require(first(later, most), heapBytes);
-    return first(later, most).map(this::read);
+    List<Delay> later = first(byArrival.tailSet(new Delay(arrival, null), false), most).toList();
+    spill.require(later.stream(), heapBytes);
+    return IntStream.range(0, later.size()).mapToObj(i -> {
+      if (!later.get(i).isInHeap()) { // the operation begins again after each read, so it must need few
+        spill.require(later.subList(i, later.size()).stream(), heapBytes);
+      }
+      return read(later.get(i));
+    });
   }
 
   /** The stream of a part of a set would count that part first. */

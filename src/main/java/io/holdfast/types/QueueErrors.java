@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  */
 final class QueueErrors {
   private static final int AROUND_TEXT = 72;
+  /** More than the errors of one answer take: they weigh less than they take of the heap. */
+  private static final long HEAP_OF_ANSWER = Bulk.HEAVIEST + 2L * AROUND_TEXT * Bulk.MOST;
 
   private static final class LastError extends SpillableFact {
     LastError(Erred error) {
@@ -66,7 +68,7 @@ final class QueueErrors {
 
   /** Before the first fact of an operation that needs the errors of these items, or of as many as one answer has. */
   void requireInHeap(List<Long> arrivals) {
-    spill.require(arrivals.stream().map(errors::get).filter(Objects::nonNull), Bulk.HEAVIEST);
+    spill.require(arrivals.stream().map(errors::get).filter(Objects::nonNull), HEAP_OF_ANSWER);
   }
 
   // ---------------------------------------------------------------- change

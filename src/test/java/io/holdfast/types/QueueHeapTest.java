@@ -22,9 +22,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,6 +134,19 @@ class QueueHeapTest {
     assertThat(call("get_nowait").failure()).isInstanceOf(Unavailable.class).hasMessageContaining("is damaged");
     assertThat(call("delayed").result()).isEqualTo(Value.of(JOBS));
     assertThat(kit.losses()).hasSize(1);
+  }
+
+  @Test
+  void aPageOfDelayedJobsThatTakeMoreHeapThanTheyWeighNeedsFewReads() {
+    AtomicInteger tasks = new AtomicInteger();
+    kit = ObjectKit.onDisk(QUEUE, thread -> new ScratchDirectory(directory, WINDOW, room, task -> {
+      tasks.incrementAndGet();
+      thread.execute(task);
+    }));
+    IntStream.range(0, JOBS).forEach(number -> call("put", Collections.nCopies(500, 1), 0, HOUR_MS).result());
+    tasks.set(0);
+    assertThat(((ListValue) call("delayed_jobs", 0, 10_000).result()).items()).hasSize(JOBS);
+    assertThat(tasks).hasValueBetween(1, 3);
   }
 
   @Test
