@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The state of a host, as the journal sees it. The journal restores it at the start, and makes snapshots of it. */
@@ -63,6 +64,11 @@ public interface Replica {
     Future<Optional<Captured>> next();
   }
 
+  /** Stands for consecutive facts that are made only when they are written, to spare the heap. On any thread. */
+  interface LaterFacts {
+    Stream<?> make();
+  }
+
   /**
    * An object between two of its turns. It never changes, so another thread can write it.
    *
@@ -73,9 +79,10 @@ public interface Replica {
    */
   record Captured(Made made, long factNumber, List<Progress> sessions, List<Long> latest, List<Answer> answers,
       Object[] facts, FactCodec codec) {
-    /** The bytes of one of its {@link #facts}, or of several if it is {@link FactsOnDisk}. Then it blocks. */
+    /** The bytes of one of its {@link #facts}, or of those it stands for. Blocks for {@link FactsOnDisk}. */
     public List<byte[]> encode(Object fact) throws IOException {
       return fact instanceof FactsOnDisk stored ? stored.read()
+          : fact instanceof LaterFacts later ? later.make().map(codec::encode).toList()
           : List.of(codec == null ? (byte[]) fact : codec.encode(fact));
     }
 

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.journal.format.CommonFact.Dated;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,6 +31,11 @@ public interface KeptTimes {
 
   /** To be applied after the snapshot of the type. */
   Stream<KeyDate> dates();
+
+  /** The same as they are now, for any thread to read later. */
+  default List<KeyDate> capturedDates() {
+    return dates().toList();
+  }
 
   /**
    * How much is left of a time; negative if it is over. Never more than all of it, whatever the clocks of this host and

@@ -1,10 +1,12 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.Replica.LaterFacts;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.object.KeptTimes.KeyDate;
 import io.holdfast.value.References;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ObjectState {
   private static final Logger log = LoggerFactory.getLogger(ObjectState.class);
+  private static final int DATES_AT_ONCE = 256;
 
   private final LiveObject live;
   private final ObjectSessions sessions;
@@ -47,18 +52,32 @@ final class ObjectState {
    * FactsOnDisk}.
    */
   Stream<Object> snapshot() {
+    return snapshot(times -> facts(times.name(), times.dates()));
+  }
+
+  private Stream<Object> snapshot(Function<KeptTimes, Stream<?>> dates) {
     Stream<Object> state = Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()),
         live.snapshot());
     for (KeptTimes times : live.object.keptTimes) {
-      state = Stream.concat(state,
-          times.dates().map(date -> new CommonFact.DatedKey(times.name(), date.key(), date.wallMs())));
+      state = Stream.concat(state, dates.apply(times));
     }
     return state;
   }
 
+  private static Stream<?> facts(String times, Stream<KeyDate> dates) {
+    return dates.map(date -> new CommonFact.DatedKey(times, date.key(), date.wallMs()));
+  }
+
+  private static Stream<LaterFacts> laterFacts(KeptTimes times) {
+    String name = times.name();
+    List<KeyDate> all = times.capturedDates();
+    return IntStream.iterate(0, from -> from < all.size(), from -> from + DATES_AT_ONCE)
+        .mapToObj(from -> () -> facts(name, all.subList(from, Math.min(all.size(), from + DATES_AT_ONCE)).stream()));
+  }
+
   /** The object between two turns. */
   Captured capture() {
-    Captured now = sessions.capture(turn.factNumber(), snapshot().toArray());
+    Captured now = sessions.capture(turn.factNumber(), snapshot(ObjectState::laterFacts).toArray());
     return turn.passed() == null ? now : turn.passed().asKept(now);
   }
 

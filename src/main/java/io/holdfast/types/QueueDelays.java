@@ -6,6 +6,8 @@ import io.holdfast.object.KeptTimes;
 import io.holdfast.object.SpillableFact;
 import io.holdfast.types.QueueFact.HeldBack;
 import io.holdfast.value.Value;
+import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -286,9 +288,25 @@ final class QueueDelays extends TimedState implements KeptTimes {
   /** In the order in which they were set. */
   @Override
   public Stream<KeyDate> dates() {
-    return byArrival.stream().filter(delay -> delay.date != undated)
-        .sorted(Comparator.comparingLong(delay -> delay.number))
-        .map(delay -> new KeyDate(Value.of(delay.arrival), delay.date.wallMs));
+    return capturedDates().stream();
+  }
+
+  /** A view, because there may be no heap for a copy. A delay that has a date keeps it. */
+  @Override
+  public List<KeyDate> capturedDates() {
+    Delay[] dated = byArrival.stream().filter(delay -> delay.date != undated).toArray(Delay[]::new);
+    Arrays.sort(dated, Comparator.comparingLong(delay -> delay.number));
+    return new AbstractList<>() {
+      @Override
+      public KeyDate get(int index) {
+        return new KeyDate(Value.of(dated[index].arrival), dated[index].date.wallMs);
+      }
+
+      @Override
+      public int size() {
+        return dated.length;
+      }
+    };
   }
 
   /** See {@link FactSpill#snapshot}. */

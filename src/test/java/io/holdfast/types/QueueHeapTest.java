@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.Replica.LaterFacts;
 import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.kit.KitCall;
@@ -147,6 +148,20 @@ class QueueHeapTest {
     tasks.set(0);
     assertThat(((ListValue) call("delayed_jobs", 0, 10_000).result()).items()).hasSize(JOBS);
     assertThat(tasks).hasValueBetween(1, 3);
+  }
+
+  @Test
+  void aSnapshotHoldsNoFactForEachDelayOnDiskButHasAllTheirDates() throws IOException {
+    begin();
+    IntStream.range(0, 1_000).forEach(number -> call("put", number, 0, HOUR_MS).result());
+    Captured state = kit.runtime().capture();
+    call("clear").result();
+    assertThat(state.facts()).hasSizeLessThan(500);
+    int dates = 0;
+    for (Object fact : state.facts()) {
+      dates += fact instanceof LaterFacts ? state.encode(fact).size() : 0;
+    }
+    assertThat(dates).isEqualTo(1_000);
   }
 
   @Test

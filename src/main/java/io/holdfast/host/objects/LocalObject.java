@@ -63,8 +63,14 @@ public final class LocalObject {
       return Future.succeededFuture(Optional.of(sleeper.capture()));
     }
     return made().compose(ObjectVerticle::capture).map(Optional::of)
-        .recover(failed -> Future.succeededFuture(!revived && made.future().failed() || verticle.runtime().isClosed()
-            ? Optional.empty() : Optional.of(Captured.asItWasKept(described()))));
+        .recover(failed -> {
+          if (!revived && made.future().failed() || verticle.runtime().isClosed()) {
+            return Future.succeededFuture(Optional.empty());
+          }
+          // Lack of heap breaks no object, and its stored records would need far more of it.
+          return failed instanceof OutOfMemoryError ? Future.failedFuture(failed)
+              : Future.succeededFuture(Optional.of(Captured.asItWasKept(described())));
+        });
   }
 
   /** The object as callers see it; null before it can be called. */
