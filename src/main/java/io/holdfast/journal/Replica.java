@@ -39,6 +39,11 @@ public interface Replica {
     // as above
   }
 
+  /** The log of a voter was closed, on purpose or after a failure. On any thread. */
+  default void logClosed() {
+    // only a start needs to know
+  }
+
   /** The types whose objects may be stored here, with the codecs of their facts. */
   Map<String, FactCodec> schema();
 

@@ -105,6 +105,11 @@ public final class Partition implements Replica {
   }
 
   @Override
+  public void logClosed() {
+    heap.logClosed();
+  }
+
+  @Override
   public long objects() {
     ReplayedState now = replayed;
     return now == null ? 0 : now.objects().size() + now.actors().size();

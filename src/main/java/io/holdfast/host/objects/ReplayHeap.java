@@ -34,7 +34,6 @@ public final class ReplayHeap {
   private static final int AROUND_RECORD = 48;
   private static final int RESERVE_BYTES = 256 << 10;
   private static final long LOOK_EVERY_MS = 50;
-  private static final int STALLED_LOOKS = 100;
   private static final int ROUND_MIB = 64;
   private static final Executor LATER = CompletableFuture.delayedExecutor(LOOK_EVERY_MS, TimeUnit.MILLISECONDS,
       Runnable::run);
@@ -47,12 +46,10 @@ public final class ReplayHeap {
   private volatile long usedBefore; // about, without any data
   private volatile byte[] reserve; // is given up to make the message
   private volatile Reference<Object> untilExhausted; // the JVM clears it before it throws an OutOfMemoryError
+  private volatile boolean wasExhausted; // before the last record, which may be of another partition
 
   // of the thread that looks
   private Reference<Object> untilCollected; // null unless the heap has been full at each look since it was made
-  private long readAtLook;
-  private boolean wasExhausted; // the heap may be free again, because Ratis closes a log that has failed
-  private int stalledLooks;
 
   /** @param storedBytes the size of all logs and snapshots of this host; may block */
   ReplayHeap(LongSupplier storedBytes) {
@@ -62,12 +59,19 @@ public final class ReplayHeap {
   /** Returns the outcome of the start, or {@link HeapTooSmall} as soon as that is known. */
   public Future<Void> watch(Future<?> starting) {
     starting.onComplete(done -> start.tryComplete(), failure -> {
-      if (untilExhausted != null && untilExhausted.get() == null) { // whoever has failed may not say why
+      if (isExhausted()) { // whoever has failed may not say why
         giveUp();
       }
       start.tryFail(refusal == null ? failure : refusal);
     });
     return start.future();
+  }
+
+  /** Ratis closes a log whose thread has run out of memory, and does not say why. The start would wait for ever. */
+  void logClosed() {
+    if (!start.future().isComplete() && (wasExhausted || isExhausted())) {
+      giveUp();
+    }
   }
 
   public boolean hasEndedStart() {
@@ -101,6 +105,9 @@ public final class ReplayHeap {
       reserve = new byte[RESERVE_BYTES];
       untilExhausted = new SoftReference<>(new Object());
       LATER.execute(this::look);
+    } else if (isExhausted()) { // but the replay goes on
+      wasExhausted = true;
+      untilExhausted = new SoftReference<>(new Object());
     }
   }
 
@@ -112,9 +119,10 @@ public final class ReplayHeap {
     try {
       if (start.future().isComplete()) {
         reserve = null;
-      } else if (staysFull() || hasStalled()) {
+      } else if (staysFull()) {
         giveUp();
       } else {
+        isExhausted(); // the JVM also clears a reference that nobody asks for
         LATER.execute(this::look);
       }
     } catch (OutOfMemoryError e) {
@@ -136,13 +144,10 @@ public final class ReplayHeap {
     return false;
   }
 
-  /** Whether some thread may have run out of memory, and the replay has stopped since. */
-  private boolean hasStalled() {
-    long read = readBytes.get();
-    wasExhausted |= untilExhausted.get() == null && used() > HEAP_BYTES / 3 * 2;
-    stalledLooks = wasExhausted && read == readAtLook ? stalledLooks + 1 : 0;
-    readAtLook = read;
-    return stalledLooks >= STALLED_LOOKS;
+  /** Whether some thread may have run out of memory since the last record. ZGC says so after any stall. */
+  private boolean isExhausted() {
+    Reference<Object> latest = untilExhausted;
+    return latest != null && latest.get() == null;
   }
 
   private synchronized HeapTooSmall giveUp() {

@@ -257,6 +257,13 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     }
   }
 
+  /** Called on any thread. */
+  @Override
+  public void close() throws IOException {
+    replica.logClosed();
+    super.close();
+  }
+
   // ---------------------------------------------------------------- who owns the log
 
   /** Called on any thread, with locks of Ratis. */
