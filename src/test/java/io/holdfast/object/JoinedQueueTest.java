@@ -12,7 +12,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.object.ObjectOperations.BatchCall;
-import io.holdfast.types.QueueObject;
+import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -34,8 +34,8 @@ class JoinedQueueTest {
   @BeforeEach
   void begin(@TempDir Path directory) {
     DiskRoom room = new DiskRoom(() -> Long.MAX_VALUE, () -> 0, 1_000);
-    kit = ObjectKit.onDisk(ObjectType.of(QueueObject.class),
-        thread -> new ScratchDirectory(directory, WINDOW, room, thread));
+    ObjectType queue = BuiltInTypes.all().stream().filter(type -> type.name().equals("queue")).findAny().orElseThrow();
+    kit = ObjectKit.onDisk(queue, thread -> new ScratchDirectory(directory, WINDOW, room, thread));
   }
 
   private KitCall call(String operation, Object... arguments) {

@@ -197,7 +197,7 @@ class QueueHeapTest {
   @Test
   void aFullHeapLetsConsumersFinishJobsWithManyErrorsOnceTheyAreDue() {
     begin();
-    call("put", "next year", 0, 9_000 * HOUR_MS).result();
+    call("put", "next year", 0, 8_000 * HOUR_MS).result();
     putAll();
     for (int i = 1; i < JOBS; i++) {
       call("fail", part(call("lease", HOUR_MS).result(), "id"), "e".repeat(3_000), true, HOUR_MS).result();
