@@ -25,6 +25,8 @@
   </logger>
   <!-- Hazelcast tries joins and merges again, and Holdfast says once if they do not succeed. -->
   <logger name="com.hazelcast.internal.cluster" level="OFF"/>
+  <!-- It reports each lost host as an error of its own partitions, which hold no objects. -->
+  <logger name="com.hazelcast.internal.partition" level="OFF"/>
   <!-- The command itself reports a wrong configuration. -->
   <logger name="com.hazelcast.config" level="OFF"/>
   <logger name="com.hazelcast.internal.config" level="OFF"/>
