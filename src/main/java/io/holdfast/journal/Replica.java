@@ -8,6 +8,8 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +91,19 @@ public interface Replica {
       return fact instanceof FactsOnDisk stored ? stored.read()
           : fact instanceof LaterFacts later ? later.make().map(codec::encode).toList()
           : List.of(codec == null ? (byte[]) fact : codec.encode(fact));
+    }
+
+    /** The bytes of all its facts at once, for kits, whose objects are small. */
+    public List<byte[]> encodeAll() {
+      List<byte[]> all = new ArrayList<>();
+      try {
+        for (Object fact : facts) {
+          all.addAll(encode(fact));
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return all;
     }
 
     /** A broken object. */

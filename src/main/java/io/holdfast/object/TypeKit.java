@@ -18,7 +18,6 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +135,7 @@ public final class TypeKit<T> {
   }
 
   private List<byte[]> snapshotOf(ObjectRuntime object) {
-    return Arrays.stream(object.capture().facts()).map(type.facts()::encode).toList();
+    return object.capture().encodeAll();
   }
 
   /**

@@ -69,8 +69,8 @@ public final class KeepingJournal implements Journal {
     object.answers().forEach(answer -> answers.add(answer.session() + " " + answer.callId() + " " + answer.result()
         + " " + answer.failure()));
     answers.stream().sorted().forEach(written::add);
-    for (Object fact : object.facts()) {
-      written.add(new String(object.codec().encode(fact), java.nio.charset.StandardCharsets.UTF_8));
+    for (byte[] fact : object.encodeAll()) {
+      written.add(new String(fact, java.nio.charset.StandardCharsets.UTF_8));
     }
     return written;
   }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The log of one simulated voter. It tells its host what {@code VoterLog} does, in the same order and on threads of its
@@ -211,8 +210,7 @@ final class SimulatedLog implements ReplicatedLog {
         Replica.Captured object = next.get();
         snapshot.records().add(new StoredRecord.Kept(object.made(), object.factNumber(), object.sessions(),
             object.latest(), object.answers()));
-        snapshot.records().add(new StoredRecord.KeptFacts(object.made().incarnation(), Stream.of(object.facts())
-            .map(fact -> object.codec() == null ? (byte[]) fact : object.codec().encode(fact)).toList()));
+        snapshot.records().add(new StoredRecord.KeptFacts(object.made().incarnation(), object.encodeAll()));
         capture(snapshot, objects, leading);
       }
     });
