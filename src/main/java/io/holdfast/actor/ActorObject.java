@@ -19,6 +19,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.object.Failures;
@@ -133,7 +134,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   }
 
   private boolean runsMessage() {
-    return running() != null && Caller.isOfMessages(running().caller().session());
+    return running() != null && running().sender() instanceof Sender.Outbox;
   }
 
   /**

@@ -12,6 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.Loop;
@@ -150,7 +151,7 @@ final class ActorShard {
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
           + "answer, so it was not run. Use a new number for each call");
     }
-    if (Caller.isOfOtherPartition(caller.session())) {
+    if (call.sender() instanceof Sender.OtherOutbox) {
       requireMessageFits(call, actor, common);
     }
     if (call.guard() != null) { // its token is a fact
@@ -237,7 +238,7 @@ final class ActorShard {
     SessionLedger sessions = table.host().sessions();
     boolean getsMessages = table.relay().hasMessagesFor(cell.name);
     Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
-        session.equals(Caller.OF_MESSAGES) ? getsMessages : sessions.mayRepeat(session, latest));
+        Sender.of(session) instanceof Sender.OwnOutbox ? getsMessages : sessions.mayRepeat(session, latest));
     unload(actor, state);
     if (!cell.isStored) {
       remove(cell, lastRemoval);

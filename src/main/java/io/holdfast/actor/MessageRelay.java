@@ -14,6 +14,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
 import io.holdfast.object.KeptFailures;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
@@ -41,7 +42,7 @@ import java.util.stream.Collectors;
 /**
  * Delivers the messages in the outboxes of all actors. Thread-safe.
  *
- * <p><b>Once.</b> A message is a numbered call in the session {@link Caller#OF_MESSAGES}, so its target remembers the
+ * <p><b>Once.</b> A message is a numbered call in the session {@link Sender.OwnOutbox}, so its target remembers the
  * answer as it does a client's. The number is in the sender's fact, and is the same after a crash. Each call tells the
  * target the lowest number that may still come to it, so the target forgets the answers below.
  *
@@ -49,7 +50,7 @@ import java.util.stream.Collectors;
  * round begins when the sender has stored the outcome of this one. Within a round, a message runs only if the one
  * before it has changed the target. Any other may have to be repeated, and must not be overtaken.
  *
- * <p><b>To another partition,</b> a message travels like a client's call, in {@link Caller#ofMessagesFrom a session} of
+ * <p><b>To another partition,</b> a message travels like a client's call, in {@link Sender.OtherOutbox a session} of
  * this partition, and a round has one message. The target cannot see this relay, so it keeps the answer until its
  * partition has stored one of the {@link #floors}, and refuses what is below.
  */
@@ -132,8 +133,7 @@ final class MessageRelay {
 
     Attempt(MessageSent message, ActorCell sender, long ageMs, long floor, Attempt before, PartitionLayout layout) {
       super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
-          new Caller(layout.partitionOf(message.call().object()) == host.partition() ? Caller.OF_MESSAGES
-              : Caller.ofMessagesFrom(host.partition()),
+          new Caller(Sender.outbox(host.partition(), layout.partitionOf(message.call().object())).session(),
               message.toActor() && !handlesRefusals(sender) ? TO_ACTOR : "", message.number(), floor));
       mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
       this.sender = sender;
@@ -145,12 +145,12 @@ final class MessageRelay {
       }
     }
 
-    String sender() {
+    String senderName() {
       return sender.name;
     }
 
     boolean leavesPartition() {
-      return Caller.isOfOtherPartition(caller().session());
+      return sender() instanceof Sender.OtherOutbox;
     }
 
     @Override

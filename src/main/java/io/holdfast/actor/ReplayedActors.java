@@ -11,7 +11,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.model.ActorNames;
-import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SessionLedger;
 import io.vertx.core.Future;
@@ -66,7 +66,7 @@ public final class ReplayedActors {
   public ReplayedActors(BiPredicate<String, Long> lives, Supplier<PartitionLayout> layout, ActorDisk disk,
       Map<QuotaAccount, Predicate<String>> quotas) {
     this.layout = layout;
-    this.lives = (session, latest) -> session.equals(Caller.OF_MESSAGES) || lives.test(session, latest);
+    this.lives = (session, latest) -> Sender.of(session) instanceof Sender.OwnOutbox || lives.test(session, latest);
     file = new ActorFile(disk, () -> layout.get().count());
     totals.adopt(quotas);
   }

@@ -5,9 +5,9 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.model.Call;
-import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.UserObject;
@@ -64,7 +64,7 @@ final class RunningOperation {
 
   private HoldfastException aborted() {
     String why = call + " was aborted by an operator, and had no effect";
-    boolean isOfClient = !(call instanceof ReminderCall) && !Caller.isOfMessages(call.caller().session());
+    boolean isOfClient = !(call instanceof ReminderCall) && !(call.sender() instanceof Sender.Outbox);
     return isOfClient ? new Cancelled(why) : new Failed(ABORTED, why); // or it is repeated
   }
 
@@ -131,7 +131,7 @@ final class RunningOperation {
         .forEach(one -> {
           if (all[0]++ < most) {
             Call its = one.call();
-            boolean isMessage = Caller.isOfMessages(its.caller().session());
+            boolean isMessage = its.sender() instanceof Sender.Outbox;
             waiting.add(new Who.Waits(all[0], isMessage ? "" : ClientId.of(its.caller().session()), nameOf(its),
                 isMessage ? "" : its.caller().holder(), its.operation(), true, nowMs - one.sinceMs(),
                 Optional.of(its.deadlineMs()).filter(ms -> ms != Call.NO_DEADLINE).map(ms -> ms - nowMs)));
@@ -145,8 +145,8 @@ final class RunningOperation {
     String session = waiting.caller().session();
     if (waiting instanceof ReminderCall reminder) {
       return "the reminder '" + reminder.due().name() + "'";
-    } else if (Caller.isOfMessages(session)) {
-      return waiting instanceof MessageRelay.Attempt attempt ? "a message of " + attempt.sender() : "a message";
+    } else if (waiting.sender() instanceof Sender.Outbox) {
+      return waiting instanceof MessageRelay.Attempt attempt ? "a message of " + attempt.senderName() : "a message";
     } else if (waiting.origin() != null) {
       return waiting.origin().object();
     }

@@ -23,6 +23,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorEffects;
@@ -245,7 +246,7 @@ final class WorkerTurn {
 
   /** A message waits for a class that has its operation. With a misspelled name, that would be for ever. */
   private void requireOperation(ObjectCall message) {
-    boolean isTriedAgain = call instanceof ReminderCall || Caller.isOfMessages(call.caller().session());
+    boolean isTriedAgain = call instanceof ReminderCall || call.sender() instanceof Sender.Outbox;
     ActorNames.key(message.object());
     String type = ActorNames.type(home.requireClassOf(message.object(), isTriedAgain));
     if (home.cell.shard.table().classes().lacks(type, message.op())) {

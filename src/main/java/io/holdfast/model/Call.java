@@ -31,6 +31,7 @@ public abstract class Call {
   private static final Logger log = LoggerFactory.getLogger(Call.class);
 
   private final CallData data;
+  private final Sender sender;
   private boolean answered;
   private boolean madeFacts;
   private volatile boolean doubtful;
@@ -64,6 +65,7 @@ public abstract class Call {
 
   protected Call(CallData data) {
     this.data = data;
+    sender = Sender.of(data.caller().session());
   }
 
   /** A call that no operation of an object led to. {@link CallData} describes the parameters. */
@@ -109,6 +111,11 @@ public abstract class Call {
    */
   public boolean confirms() {
     return false;
+  }
+
+  /** What kind of caller has made it. */
+  public final Sender sender() {
+    return sender;
   }
 
   /** Null unless an entrance has made the call. */

@@ -20,10 +20,6 @@ public record Caller(String session, String holder, long callId, long floor, lon
   /** The greatest length of {@link #open}. */
   public static final int MOST_OPEN = 1_024;
 
-  /** The session in which the messages of all actors are delivered. It never ends, and no client can have it. */
-  @ApiStatus.Internal
-  public static final String OF_MESSAGES = "$actors";
-
   /**
    * Ends the id of a session whose client opens no instances of Python classes. It is in the id because only that goes
    * with a call to every host. Hosts of 0.3 leave it out, and their clients get what they always got.
@@ -46,24 +42,6 @@ public record Caller(String session, String holder, long callId, long floor, lon
   /** A caller who has the answers to all calls below the floor. */
   public Caller(String session, String holder, long callId, long floor) {
     this(session, holder, callId, floor, null);
-  }
-
-  /** The session of the messages that the actors of this partition send to other partitions. It never ends, either. */
-  @ApiStatus.Internal
-  public static String ofMessagesFrom(int partition) {
-    return OF_MESSAGES + "/" + partition;
-  }
-
-  /** Whether it is a session of messages of actors, of this partition or another. @param session null for none */
-  @ApiStatus.Internal
-  public static boolean isOfMessages(String session) {
-    return session != null && session.startsWith(OF_MESSAGES);
-  }
-
-  /** Whether it is a session of messages from another partition. @param session null for none */
-  @ApiStatus.Internal
-  public static boolean isOfOtherPartition(String session) {
-    return isOfMessages(session) && session.length() > OF_MESSAGES.length();
   }
 
   /** Whether the client of this session opens no instances of Python classes. @param session null for none */

@@ -9,6 +9,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
 
 /** Decides whether a call may run. A repeated call does not: it gets the answer of its original. */
 final class CallChecks {
@@ -109,7 +110,7 @@ final class CallChecks {
       return true;
     }
     // The earliest message of actors always runs: only then can the answers of the later ones be forgotten.
-    if (caller.callId() > caller.floor() || !Caller.isOfMessages(caller.session())) {
+    if (caller.callId() > caller.floor() || !(call.sender() instanceof Sender.Outbox)) {
       sessions.requireRoom(session);
     }
     return false;
@@ -126,7 +127,7 @@ final class CallChecks {
       repeat.toConfirm();
     }
     turn.answers().add(repeat, answer.result,
-        Caller.isOfOtherPartition(repeat.caller().session()) ? KeptFailures.wrap(answer.failure) : answer.failure);
+        repeat.sender() instanceof Sender.OtherOutbox ? KeptFailures.wrap(answer.failure) : answer.failure);
     return true;
   }
 

@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
-import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,7 +34,7 @@ public final class KeptFailures {
 
   /** The answer of an object to this call. @param failure null for none */
   static HoldfastException ofObject(Call call, HoldfastException failure) {
-    return failure instanceof NoSuchObject && Caller.isOfOtherPartition(call.caller().session()) ? wrapped(failure)
+    return failure instanceof NoSuchObject && call.sender() instanceof Sender.OtherOutbox ? wrapped(failure)
         : failure;
   }
 

@@ -20,6 +20,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -144,7 +145,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   private boolean mayLookMeanwhile(Call call) {
-    return LOOKS.contains(call.operation()) && call.guard() == null && !Caller.isOfMessages(call.caller().session())
+    return LOOKS.contains(call.operation()) && call.guard() == null && !(call.sender() instanceof Sender.Outbox)
         && object instanceof UserObject<?> user && user.whoAwaits(1) != null;
   }
 

@@ -2,8 +2,8 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
-import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
+import io.holdfast.model.Sender;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -65,7 +65,7 @@ public interface SessionLedger {
    * @param latest the highest number of its calls that the object has seen
    */
   default boolean mayRepeat(String session, long latest) {
-    return Caller.isOfOtherPartition(session) ? !hasRead(session, latest) : !isOver(session);
+    return Sender.of(session) instanceof Sender.OtherOutbox ? !hasRead(session, latest) : !isOver(session);
   }
 
   /** @throws BadArguments for a late copy of a message from another partition, whose answer may be forgotten */

@@ -12,6 +12,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
@@ -302,7 +303,7 @@ public abstract class SharedObject<F> {
     if (caller.session() == null) {
       throw new Denied("this operation needs a session, which releases what the caller holds when it is gone; open "
           + "one first");
-    } else if (Caller.isOfMessages(caller.session())) {
+    } else if (Sender.of(caller.session()) instanceof Sender.Outbox) {
       throw new Denied("a message of an actor cannot hold anything, because nobody would release it; call this "
           + "operation from a client");
     }

@@ -11,6 +11,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -285,7 +286,7 @@ class PartitionScriptsTest {
       cluster.consensus(target).leader().snapshot();
       cluster.world.await("a hand-over", cluster.leader(target).ask(Host::handOver));
 
-      Caller late = new Caller(Caller.ofMessagesFrom(layout.partitionOf("courier/" + key)), "",
+      Caller late = new Caller(new Sender.OtherOutbox(layout.partitionOf("courier/" + key)).session(), "",
           layout.firstNumber() + 1, 1);
       assertThat(cluster.world.failureOf(at.call(late, cluster.ledger, "add", Value.of("once"))))
           .hasMessageContaining("was delivered before");

@@ -28,7 +28,7 @@ import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
-import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,7 +151,7 @@ public final class JournalExport {
             sessions.put(opened.session(), opened);
           } else if (record instanceof KeptDrop drop && sessions.containsKey(drop.caller().session())) {
             drops.add(drop.caller());
-          } else if (record instanceof SessionFloor known && !Caller.isOfMessages(known.session())) {
+          } else if (record instanceof SessionFloor known && !(Sender.of(known.session()) instanceof Sender.Outbox)) {
             floors.merge(known.session(), known.floor(), Math::max); // a call of any object confirms earlier answers
           }
         });
@@ -190,7 +190,7 @@ public final class JournalExport {
     sink.write(new ObjectLine(object.made(), object.factNumber()));
     List<ProgressLine> clients = IntStream.range(0, object.sessions().size())
         .mapToObj(place -> new ProgressLine(object.sessions().get(place), object.latest().get(place)))
-        .filter(line -> !Caller.isOfMessages(line.progress().session()))
+        .filter(line -> !(Sender.of(line.progress().session()) instanceof Sender.Outbox))
         .sorted(Comparator.comparing(line -> line.progress().session())).toList();
     for (ProgressLine client : clients) {
       sink.write(client);
@@ -203,10 +203,10 @@ public final class JournalExport {
         }
       }
     }
-    for (Answer answer : object.answers().stream().filter(answer -> Caller.isOfMessages(answer.session()))
+    for (Answer answer : object.answers().stream().filter(one -> Sender.of(one.session()) instanceof Sender.Outbox)
         .sorted(Comparator.comparingLong(Answer::callId)).toList()) {
-      sink.write(new AnswerLine(new Answer(Caller.OF_MESSAGES, answer.callId(), answer.result(), answer.failure()),
-          null));
+      sink.write(new AnswerLine(new Answer(Sender.OWN_OUTBOX.session(), answer.callId(), answer.result(),
+          answer.failure()), null));
     }
     for (Object fact : object.facts()) {
       for (byte[] encoded : object.encode(fact)) {
@@ -257,7 +257,7 @@ public final class JournalExport {
 
   /** A message that is still in an outbox comes again, and would run again without its answer. */
   private void write(Answer answer) throws IOException {
-    boolean isOfMessage = Caller.isOfMessages(answer.session());
+    boolean isOfMessage = Sender.of(answer.session()) instanceof Sender.Outbox;
     String sender = isOfMessage ? senders.get(answer.callId()) : null;
     if (isOfMessage ? sender != null : answer.callId() >= floors.getOrDefault(answer.session(), 0L)) {
       answers++;

@@ -28,8 +28,8 @@ import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.JournalBuilder;
 import io.holdfast.model.ActorNames;
-import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
+import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.ListValue;
@@ -279,7 +279,7 @@ public final class JournalImport {
     if (!kept.isEmpty()) {
       throw in.bad("the progress of an object must come before its answers");
     } else if (one.session().isEmpty() || one.session().length() > LONGEST_SESSION
-        || Caller.isOfMessages(one.session())
+        || Sender.of(one.session()) instanceof Sender.Outbox
         || progress.stream().anyMatch(before -> before.session().equals(one.session()))) {
       throw in.bad("'progress' must be the id of a session, at most " + LONGEST_SESSION
           + " characters long and unique for the object");
@@ -307,12 +307,11 @@ public final class JournalImport {
 
   /** Keeps the answer in the session in which the message will come again. */
   private void takeOfMessage(Answer answer, String sender) {
-    if (!answer.session().equals(Caller.OF_MESSAGES)) {
-      throw in.bad("only an answer in the session '" + Caller.OF_MESSAGES + "' has a 'sender'");
+    if (!answer.session().equals(Sender.OWN_OUTBOX.session())) {
+      throw in.bad("only an answer in the session '" + Sender.OWN_OUTBOX.session() + "' has a 'sender'");
     }
     int from = layout.partitionOf(sender);
-    String session = from == layout.partitionOf(object.made().object()) ? Caller.OF_MESSAGES
-        : Caller.ofMessagesFrom(from);
+    String session = Sender.outbox(from, layout.partitionOf(object.made().object())).session();
     answers++;
     kept.add(new Answer(session, answer.callId(), answer.result(), answer.failure()));
     latestMessages.merge(session, answer.callId(), Math::max);

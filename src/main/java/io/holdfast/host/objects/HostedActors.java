@@ -18,8 +18,8 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
-import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
+import io.holdfast.model.Sender;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectLimits;
@@ -206,12 +206,11 @@ public final class HostedActors {
    * its target was known.
    */
   public boolean isStale(Call call) {
-    if (!Caller.isOfMessages(call.caller().session())) {
+    if (!(call.sender() instanceof Sender.Outbox)) {
       return false;
     }
     int partition = directory.layout().partitionOf(call.target().name());
-    return Caller.isOfOtherPartition(call.caller().session())
-        ? call.caller().session().equals(Caller.ofMessagesFrom(partition))
+    return call.sender() instanceof Sender.OtherOutbox other ? other.partition() == partition
         : tableOf(partition).filter(table -> table.hasSent(call)).isEmpty();
   }
 

@@ -14,7 +14,7 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.ReplicatedLog;
-import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
@@ -170,8 +170,8 @@ public final class Partition implements Replica {
   /** At the leader: no message below this number will come from that partition again. */
   public Future<Void> keepFloorOfMessages(int sender, long floor) {
     Journal ofTerm = services.journal().current();
-    sessions.registry().advance(Caller.ofMessagesFrom(sender), floor);
-    return ofTerm.append(new SessionFloor(Caller.ofMessagesFrom(sender), floor), Runnable::run);
+    sessions.registry().advance(new Sender.OtherOutbox(sender).session(), floor);
+    return ofTerm.append(new SessionFloor(new Sender.OtherOutbox(sender).session(), floor), Runnable::run);
   }
 
   @Override

@@ -23,10 +23,10 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
-import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
@@ -272,7 +272,7 @@ public final class Router implements Routes {
     }
     Call turn;
     try {
-      if (Caller.isOfOtherPartition(call.caller().session())) { // an earlier object of this name may have had it
+      if (call.sender() instanceof Sender.OtherOutbox) { // an earlier object of this name may have had it
         object.sessions().requireUndelivered(call);
       }
       turn = call.operation().equals(JointTurn.OPERATION) ? new JointTurn(call, other -> besides(object, other)) : call;

@@ -8,6 +8,7 @@ import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.overview.Client;
 import io.holdfast.value.Value;
@@ -90,7 +91,7 @@ public final class PartitionSessions implements LoggedSessions {
   @Override
   public void admit(Call call, Runnable next) {
     String id = call.caller().session();
-    if (id != null && !Caller.isOfMessages(id)) {
+    if (id != null && !(Sender.of(id) instanceof Sender.Outbox)) {
       Session session = findOrAdd(term, id);
       if (session != null) {
         session.advanceFloor(call.caller().firstOpen()); // first: either its end has this floor, or the call is refused
@@ -191,7 +192,7 @@ public final class PartitionSessions implements LoggedSessions {
   @Override
   public boolean enlist(String id, Member member) {
     Session session = term.sessions.get(id);
-    return session == null ? Caller.isOfMessages(id) : session.enlist(member);
+    return session == null ? Sender.of(id) instanceof Sender.Outbox : session.enlist(member);
   }
 
   @Override
@@ -210,13 +211,14 @@ public final class PartitionSessions implements LoggedSessions {
 
   @Override
   public boolean isOver(String id) {
-    return !term.sessions.containsKey(id) && !Caller.isOfMessages(id);
+    return !term.sessions.containsKey(id) && !(Sender.of(id) instanceof Sender.Outbox);
   }
 
   @Override
   public boolean hasRead(String id, long callId) {
     Session session = term.sessions.get(id);
-    return session != null ? callId < session.floor() : Caller.isOfOtherPartition(id) && callId < registry().floor(id);
+    return session != null ? callId < session.floor()
+        : Sender.of(id) instanceof Sender.OtherOutbox && callId < registry().floor(id);
   }
 
   @Override

@@ -7,7 +7,7 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
-import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.wire.LruMap;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class SessionRegistry {
   public void progress(List<Progress> progress) {
     for (Progress one : progress) {
       // An object that forgets a session still names it in a turn.
-      if (!hasEnded(one.session()) && !Caller.isOfMessages(one.session())) {
+      if (!hasEnded(one.session()) && Sender.of(one.session()) instanceof Sender.Client) {
         floors.merge(one.session(), one.open() == null ? one.floor() : one.open()[0], Math::max);
       }
     }
@@ -95,7 +95,8 @@ public final class SessionRegistry {
 
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
   List<String> known() {
-    return floors.keySet().stream().filter(id -> !opened.containsKey(id) && !Caller.isOfMessages(id)).toList();
+    return floors.keySet().stream().filter(id -> !opened.containsKey(id) && Sender.of(id) instanceof Sender.Client)
+        .toList();
   }
 
   /** Whether the session has made a change, and has not ended. */
@@ -105,7 +106,7 @@ public final class SessionRegistry {
 
   /** See {@link SessionLedger#mayRepeat}. */
   public boolean mayRepeat(String id, long latest) {
-    return Caller.isOfOtherPartition(id) ? latest >= floor(id) : lives(id);
+    return Sender.of(id) instanceof Sender.OtherOutbox ? latest >= floor(id) : lives(id);
   }
 
   /** Also of a session that has ended lately. */

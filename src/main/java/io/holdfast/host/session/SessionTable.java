@@ -11,6 +11,7 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Sender;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.overview.Client;
@@ -581,7 +582,7 @@ public final class SessionTable implements LoggedSessions {
   @Override
   public Client client(String id) {
     Session session = id == null ? null : sessions.get(id);
-    if (id != null && Caller.isOfMessages(id)) {
+    if (id != null && Sender.of(id) instanceof Sender.Outbox) {
       return new Client("a message of an actor", Optional.empty());
     }
     return session == null ? new Client(id == null ? "" : endedNames.getOrDefault(id, ""), Optional.empty())
@@ -605,7 +606,7 @@ public final class SessionTable implements LoggedSessions {
 
   /** The call enters a cluster here. Another node may still hold a copy that its client has sent there before. */
   public void enters(Call call) {
-    if (cluster != null && call.caller().repeatable() && !Caller.isOfMessages(call.caller().session())) {
+    if (cluster != null && call.caller().repeatable() && !(call.sender() instanceof Sender.Outbox)) {
       Session session = sessions.get(call.caller().session());
       if (session == null || !session.hasOneWay()) {
         call.mayBeCopy();
@@ -622,7 +623,7 @@ public final class SessionTable implements LoggedSessions {
         ofBus.called();
       }
     }
-    if (others == null || call.caller().session() == null || Caller.isOfMessages(call.caller().session())) {
+    if (others == null || call.caller().session() == null || call.sender() instanceof Sender.Outbox) {
       next.run();
       return;
     }
@@ -641,19 +642,19 @@ public final class SessionTable implements LoggedSessions {
   @Override
   public boolean enlist(String session, Member member) {
     Session found = sessions.get(session);
-    return found == null ? Caller.isOfMessages(session) : found.enlist(member);
+    return found == null ? Sender.of(session) instanceof Sender.Outbox : found.enlist(member);
   }
 
   @Override
   public boolean isOver(String session) {
-    return !sessions.containsKey(session) && !Caller.isOfMessages(session);
+    return !sessions.containsKey(session) && !(Sender.of(session) instanceof Sender.Outbox);
   }
 
   @Override
   public boolean hasRead(String session, long callId) {
     Session found = sessions.get(session);
     return found != null ? callId < found.floor()
-        : Caller.isOfOtherPartition(session) && callId < registry.floor(session);
+        : Sender.of(session) instanceof Sender.OtherOutbox && callId < registry.floor(session);
   }
 
   @Override
