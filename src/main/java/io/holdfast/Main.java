@@ -1,7 +1,7 @@
 package io.holdfast;
 
 import io.holdfast.cli.HoldfastCommand;
-import io.holdfast.cli.Terminal;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.error.MissingDependency;
 
 /** The {@code holdfast} command. */

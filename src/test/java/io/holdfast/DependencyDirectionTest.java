@@ -1,22 +1,28 @@
 package io.holdfast;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.types.BuiltInTypes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dependencies between packages point one way, as docs/architecture.md draws them. */
 class DependencyDirectionTest {
-  private final JavaClasses classes = new ClassFileImporter().importPath("target/classes");
+  private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
   @Test
   void packagesDependOneWay() {
-    assertThat(classes.contain(Main.class)).as("the classes were found; empty layers break no rule").isTrue();
+    assertThat(CLASSES.contain(Main.class)).as("the classes were found; empty layers break no rule").isTrue();
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
@@ -60,6 +66,28 @@ class DependencyDirectionTest {
             "object")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "demo", "host", "actor", "object")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
-        .check(classes);
+        .check(CLASSES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"io.holdfast.types", "io.holdfast.cli"})
+  void subPackagesHaveNoCycles(String parent) {
+    slices().matching(parent + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @Test
+  void noCommandUsesTheCommandLineThatIsMadeOfThem() {
+    noClasses().that().resideInAPackage("io.holdfast.cli.*..").should().dependOnClassesThat()
+        .resideInAPackage("io.holdfast.cli").check(CLASSES);
+  }
+
+  /** The API cannot move, so one package has both the declarations and the table of their implementations. */
+  @Test
+  void onlyTheTableOfTypesKnowsTheirImplementations() {
+    noClasses().that().resideOutsideOfPackage("io.holdfast.types.*..").and().doNotBelongToAnyOf(BuiltInTypes.class)
+        .should().dependOnClassesThat(resideInAPackage("io.holdfast.types.*..")
+            .and(not(resideInAPackage("io.holdfast.types.pool")))).check(CLASSES);
+    noClasses().that().resideInAPackage("io.holdfast.types..").and().doNotBelongToAnyOf(BuiltInTypes.class)
+        .should().dependOnClassesThat().belongToAnyOf(BuiltInTypes.class).check(CLASSES);
   }
 }

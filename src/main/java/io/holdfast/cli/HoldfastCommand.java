@@ -1,5 +1,29 @@
 package io.holdfast.cli;
 
+import io.holdfast.cli.commands.AbortCommand;
+import io.holdfast.cli.commands.CallCommand;
+import io.holdfast.cli.commands.ClientsCommand;
+import io.holdfast.cli.commands.ClusterCommand;
+import io.holdfast.cli.commands.DemoCommand;
+import io.holdfast.cli.commands.EndCommand;
+import io.holdfast.cli.commands.FailedCommand;
+import io.holdfast.cli.commands.JournalCommand;
+import io.holdfast.cli.commands.LsCommand;
+import io.holdfast.cli.commands.OptionsCommand;
+import io.holdfast.cli.commands.ReloadCommand;
+import io.holdfast.cli.commands.StatsCommand;
+import io.holdfast.cli.commands.TopCommand;
+import io.holdfast.cli.commands.UsersCommand;
+import io.holdfast.cli.commands.WatchCommand;
+import io.holdfast.cli.commands.WhoCommand;
+import io.holdfast.cli.commands.WorkerCommand;
+import io.holdfast.cli.serve.ServeCommand;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.NoConnection;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.HeapTooSmall;
 import io.vertx.core.Future;
@@ -103,32 +127,28 @@ public final class HoldfastCommand {
           + UsageException.shown(unmatched.getUnmatched().get(0))
           + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
-    terminal.say(oneLine(message) + "; see '" + command + " --help'");
+    terminal.say(Terminal.oneLine(message) + "; see '" + command + " --help'");
     return ExitCode.USAGE;
   }
 
   private static int failed(Terminal terminal, Throwable failure) {
     if (failure instanceof UsageException usage) {
-      usage.lines().forEach(line -> terminal.say(oneLine(line)));
+      usage.lines().forEach(line -> terminal.say(Terminal.oneLine(line)));
       return usage.exitCode();
     } else if (failure instanceof NoConnection) {
-      terminal.say(oneLine(failure.getMessage()));
+      terminal.say(Terminal.oneLine(failure.getMessage()));
       return ExitCode.NO_CONNECTION;
     } else if (failure instanceof HeapTooSmall) {
       terminal.say(failure.getMessage());
       return ExitCode.FAILED;
     }
     if (failure instanceof HoldfastException refused) {
-      terminal.say(oneLine(refused.toString()));
+      terminal.say(Terminal.oneLine(refused.toString()));
       return ExitCode.FAILED;
     }
     LoggerFactory.getLogger(HoldfastCommand.class).error("unexpected failure; this is a bug in Holdfast, please "
         + "report it with this log", failure);
     return ExitCode.FAILED;
-  }
-
-  static String oneLine(String message) {
-    return message == null ? "" : message.replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{Cntrl}", "?");
   }
 
   private static PrintWriter writer(java.io.PrintStream stream) {

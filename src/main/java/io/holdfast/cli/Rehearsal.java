@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.Host;

@@ -1,7 +1,28 @@
 package io.holdfast.types;
 
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.collection.ArrayObject;
+import io.holdfast.types.collection.DictObject;
+import io.holdfast.types.collection.ListObject;
+import io.holdfast.types.collection.NamespaceObject;
+import io.holdfast.types.collection.SetObject;
+import io.holdfast.types.collection.ValueObject;
+import io.holdfast.types.coordination.BarrierObject;
+import io.holdfast.types.coordination.CounterObject;
+import io.holdfast.types.coordination.EventObject;
+import io.holdfast.types.coordination.LatchObject;
+import io.holdfast.types.coordination.LimiterObject;
+import io.holdfast.types.lock.BoundedSemaphoreObject;
+import io.holdfast.types.lock.ConditionObject;
+import io.holdfast.types.lock.LockObject;
+import io.holdfast.types.lock.RLockObject;
+import io.holdfast.types.lock.RwLockObject;
+import io.holdfast.types.lock.SemaphoreObject;
 import io.holdfast.types.pool.PoolObject;
+import io.holdfast.types.queue.JoinableQueueObject;
+import io.holdfast.types.queue.QueueObject;
+import io.holdfast.types.schedule.ScheduleObject;
+import io.holdfast.types.topic.TopicObject;
 import java.util.List;
 
 /** The table of the built-in types: a type is added here, beside its declaration and its class, and nowhere else. */

@@ -1,2 +1,2 @@
-/** The built-in types: one declaration and one class each. {@link io.holdfast.types.BuiltInTypes} is the table. */
+/** The declarations of the built-in types, and their options. {@link io.holdfast.types.BuiltInTypes} is the table. */
 package io.holdfast.types;

@@ -11,6 +11,8 @@ import io.holdfast.actor.Shop.Cart;
 import io.holdfast.actor.Shop.CartActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
+import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.HostOptions;

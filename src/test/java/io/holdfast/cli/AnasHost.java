@@ -8,6 +8,7 @@ import io.holdfast.access.UsersFile;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.AuthKey;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;

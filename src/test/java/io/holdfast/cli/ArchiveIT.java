@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -103,7 +104,7 @@ class ArchiveIT {
       Path classes = inCache.await("\\d+-\\d+\\.jsa");
       Path loaded = home.resolve("loaded");
       assertThat(counted(bridge, "-Xlog:class+load:file=" + loaded)).isEqualTo("1");
-      assertThat(Files.readString(loaded)).contains("io.holdfast.cli.CallCommand source: shared objects file");
+      assertThat(Files.readString(loaded)).contains("io.holdfast.cli.commands.CallCommand source: shared objects file");
       assertThat(classes.toFile().setWritable(true)).isTrue();
       try (RandomAccessFile damaged = new RandomAccessFile(classes.toFile(), "rw")) {
         damaged.seek(damaged.length() / 2);
@@ -136,7 +137,7 @@ class ArchiveIT {
   void aReleaseHasTheJavadocOfTheApi() {
     Path javadoc = release.resolve("javadoc");
     assertThat(javadoc.resolve("index.html")).content(UTF_8).contains("io.holdfast.types")
-        .doesNotContain("io/holdfast/cli/");
+        .doesNotContain("io/holdfast/cli/", "io/holdfast/types/queue/");
     assertThat(javadoc.resolve("io/holdfast/types/SharedQueue.html")).content(UTF_8)
         .contains("Adds an item. Waits while the queue is full.");
   }

@@ -3,6 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cli.settings.ClusterSettings;
+import io.holdfast.cli.settings.OtherKeys;
+import io.holdfast.cli.settings.Setting;
+import io.holdfast.cli.settings.Settings;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import java.io.InputStream;

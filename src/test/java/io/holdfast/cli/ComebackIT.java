@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Shop;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;

@@ -3,6 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.cli.settings.FormerLimits;
+import io.holdfast.cli.settings.Settings;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.python.PythonOptions;

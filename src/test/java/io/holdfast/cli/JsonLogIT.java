@@ -4,6 +4,7 @@ import static io.holdfast.http.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.Program;
@@ -83,7 +84,8 @@ class JsonLogIT {
 
       List<JsonObject> lines = host.terminate().ended().err().stream().map(JsonObject::new).toList();
       assertThat(lines).allSatisfy(line -> assertThat(Instant.parse(line.getString("time"))).isNotNull())
-          .anyMatch(line -> line.getString("message").startsWith("objects are in memory only"));
+          .anyMatch(line -> line.getString("message").startsWith("objects are in memory only")
+              && line.getString("logger").equals("io.holdfast.cli.Server")); // filters of users name it
       List<JsonObject> acts = lines.stream().filter(line -> line.containsKey("operation")).toList();
       assertThat(acts).map(act -> tuple(act.getString("user"), act.getString("operation"), act.getString("subject"),
           act.getString("entrance"))).containsExactly(tuple("ana", "clear", "stock", "bridge"),

@@ -6,6 +6,8 @@ import static io.holdfast.cli.KubernetesManifest.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.serve.ServeCommand;
+import io.holdfast.cli.settings.Endpoint;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

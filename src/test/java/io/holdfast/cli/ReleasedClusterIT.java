@@ -9,6 +9,7 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.Declaration;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;

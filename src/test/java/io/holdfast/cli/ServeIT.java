@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.Endpoint;
+import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;

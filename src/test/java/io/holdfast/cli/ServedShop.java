@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Shop;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.AuthKey;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.model.SharedType;

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.Events;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cli.settings.PrivateFiles;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.kit.ReleaseTest;

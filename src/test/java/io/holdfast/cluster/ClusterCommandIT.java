@@ -3,7 +3,7 @@ package io.holdfast.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastCommand;
-import io.holdfast.cli.Terminal;
+import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;

@@ -10,7 +10,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
-import io.holdfast.types.DeployedQueue;
+import io.holdfast.types.queue.DeployedQueue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -49,7 +49,7 @@ class RollingUpgradeIT {
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
     change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(4, 2)", "new Protocol(5, 2)");
-    change(classes, "io/holdfast/types/CounterObject", "permits Became {", """
+    change(classes, "io/holdfast/types/coordination/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }
 

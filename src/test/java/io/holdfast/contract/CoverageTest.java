@@ -119,8 +119,8 @@ class CoverageTest {
     for (ObjectType type : BuiltInTypes.all()) {
       String implementation = type.model().declaration().getSimpleName().replaceFirst("^Shared", "") + "Object";
       StringBuilder tests = new StringBuilder();
-      try (Stream<Path> files = Files.list(KIT_TESTS)) {
-        for (Path file : files.sorted().toList()) {
+      try (Stream<Path> files = Files.walk(KIT_TESTS)) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
           String source = Files.readString(file);
           if (source.contains(implementation + ".class")) {
             tests.append(source);

@@ -62,7 +62,7 @@ class StartOnEventLoopTest {
       Thread.currentThread().setContextClassLoader(witness);
       ((Callable<?>) witness.loadClass(Program.class.getName()).getConstructor().newInstance()).call();
       assertThat(witness.threads.get("io.holdfast.host.Host")).startsWith("vert.x-eventloop-thread");
-      for (String read : new String[] {"types.QueueObject", "types.SharedQueue", "model.TypeModel",
+      for (String read : new String[] {"types.queue.QueueObject", "types.SharedQueue", "model.TypeModel",
           "host.HostOperations", "types.pool.SharedPool"}) {
         assertThat(witness.threads.get("io.holdfast." + read)).as(read).startsWith("vert.x-worker-thread");
       }

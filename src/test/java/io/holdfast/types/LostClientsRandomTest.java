@@ -9,6 +9,7 @@ import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectRuntime;
+import io.holdfast.types.queue.QueueObject;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;

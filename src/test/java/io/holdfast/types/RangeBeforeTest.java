@@ -3,6 +3,11 @@ package io.holdfast.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.ObjectKit;
+import io.holdfast.types.collection.ArrayObject;
+import io.holdfast.types.collection.DictObject;
+import io.holdfast.types.collection.ListObject;
+import io.holdfast.types.collection.SetObject;
+import io.holdfast.types.state.Bulk;
 import io.holdfast.value.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,127 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.settings.ArgumentText;
+import io.holdfast.cli.settings.Declaration;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.model.Arguments;
+import io.holdfast.value.NoneValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "call", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Call an operation of a shared object and print the result.",
+      "An ARG is JSON if it parses, else text. Give all arguments by position, or all by name: name=ARG.",
+      "NAME '' is the host itself.",
+      "Text is printed as it is, null as nothing and any other result as JSON. --json prints everything as JSON."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast call jobs put '{\"a\": 1}'           put a dict into the queue jobs",
+      "  holdfast call jobs get                      take the oldest item; wait if there is none",
+      "  holdfast call jobs get wait=0               the same, but fail with Empty instead of waiting",
+      "  holdfast call --timeout 2.5 jobs get        the same, but give up after 2.5 seconds",
+      "  holdfast call --create counter hits add -5  create the counter if it does not exist, then add",
+      "  holdfast call --create queue,maxsize=9 jobs size",
+      "  holdfast call jobs describe                 show its type, options and operations",
+      "  holdfast call jobs drop                     delete it",
+      "  holdfast call -- -5 get                     an object whose name begins with -",
+      "",
+      "Exit codes: 0 success; 1 the call failed; 2 bad usage; 3 no connection, or access denied."
+    })
+@ApiStatus.Internal
+public final class CallCommand implements CliCommand {
+  private static final double LONGEST_TIMEOUT_SECONDS = 31_536_000;
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private ClientOptions client;
+
+  @Option(names = "--create", paramLabel = "TYPE[,option=value…]",
+      description = "Create the object first if it does not exist.")
+  private String create;
+
+  @Option(names = "--timeout", paramLabel = "SECONDS",
+      description = "Give up after this time (default: wait for ever).")
+  private Double timeout;
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the object.")
+  private String name;
+
+  @Parameters(index = "1", paramLabel = "OP", description = "The operation. Every object has 'describe', which lists "
+      + "the others.")
+  private String operation;
+
+  @Parameters(index = "2..*", arity = "0..*", paramLabel = "ARG", description = "Its arguments.")
+  private List<String> texts = List.of();
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    boolean noOptions = spec.commandLine().getParseResult().originalArgs().contains("--");
+    if (!noOptions && (name.startsWith("-") || operation.startsWith("-"))) {
+      throw new UsageException("call: unknown option " + UsageException.shown(name.startsWith("-") ? name : operation)
+          + "; write -- before an object's name that begins with -; see 'holdfast call --help'");
+    }
+    if (timeout != null && !(timeout >= 0 && timeout <= LONGEST_TIMEOUT_SECONDS)) {
+      throw UsageException.of("--timeout", timeout, "use a number of seconds from 0 to "
+          + (long) LONGEST_TIMEOUT_SECONDS);
+    }
+    Arguments arguments = ArgumentText.arguments(texts, noOptions);
+    Optional<Declaration> declared = create == null ? Optional.empty()
+        : Optional.of(Declaration.ofObject(name, create, "--create"));
+    if (operation.equals("describe")) {
+      client.diagnosing();
+    }
+    return client.converse(terminal, objects -> made(objects, declared).compose(made -> call(objects, arguments))
+        .map(result -> print(terminal, result)).recover(failure -> Future.failedFuture(withAdvice(failure))));
+  }
+
+  private static Future<?> made(SharedObjects objects, Optional<Declaration> declared) {
+    return declared.isEmpty() ? Future.succeededFuture()
+        : objects.host().create(declared.get().kind(), Optional.of(declared.get().name()), declared.get().options());
+  }
+
+  private Future<Value> call(SharedObjects objects, Arguments arguments) {
+    return timeout == null ? objects.call(name, operation, arguments)
+        : objects.call(name, operation, arguments, Duration.ofMillis((long) Math.ceil(timeout * 1000)));
+  }
+
+  private int print(Terminal terminal, Value result) {
+    if (client.json() || !(result instanceof StringValue) && result != NoneValue.NONE) {
+      terminal.out().println(ValueJson.toText(result));
+    } else if (result instanceof StringValue text) {
+      terminal.out().println(text.value());
+    }
+    return ExitCode.OK;
+  }
+
+  /** A name that the shell would not split; no name contains a quote. */
+  private static String shellWord(String name) {
+    return name.matches("[\\w@%+=:,./-]+") ? name : "'" + name + "'";
+  }
+
+  private Throwable withAdvice(Throwable failure) {
+    return failure instanceof NoSuchObject && !name.isEmpty() ? new NoSuchObject(failure.getMessage()
+        + "; to create it, use 'holdfast call --create TYPE " + shellWord(name) + " …'") : failure;
+  }
+}

@@ -1,0 +1,162 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.settings.Endpoint;
+import io.holdfast.cli.terminal.CommandLoop;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.NoConnection;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options of every command that talks to a host, and the connection they describe. */
+final class ClientOptions {
+  /**
+   * The session ends with the connection. A command that Ctrl-C ended never comes back: with a lease, its waiting call
+   * could still take the next item, and the item would be lost.
+   */
+  private static final long LEASE_MS = 0;
+  /** An attempt to connect that fails after so long has met silence, and no refusal. */
+  private static final long SILENCE_NANOS = 4_000_000_000L;
+  private static final int ATTEMPTS_OF_DIAGNOSIS = 4;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Option(names = "--at", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:7870",
+      description = "The address of the host's bridge (default ${DEFAULT-VALUE}).")
+  private String at;
+
+  @Option(names = "--authkey-file", paramLabel = "FILE",
+      description = "The file with the key (default: the variable HOLDFAST_AUTHKEY, else data/authkey).")
+  private String authkeyFile;
+
+  @Option(names = "--trust", paramLabel = "FILE",
+      description = "Use TLS and trust the certificates in this PEM file.")
+  private String trust;
+
+  @Option(names = "--user", paramLabel = "NAME",
+      description = "Connect as this user. The key must be the user's, from --authkey-file or HOLDFAST_AUTHKEY.")
+  private String user;
+
+  @Option(names = "--certificate", paramLabel = "FILE",
+      description = "The client certificate chain, a PEM file. Requires --trust.")
+  private String certificate;
+
+  @Option(names = "--certificate-key", paramLabel = "FILE", description = "The private key of the certificate, a PEM "
+      + "file in PKCS #8.")
+  private String certificateKey;
+
+  @Option(names = "--json", description = "Print results and errors as JSON.")
+  private boolean json;
+
+  private String data = "data";
+  private int attempts = 1;
+
+  /**
+   * For a command that looks at a host in trouble. A user's code may block one of its event loops, and they take new
+   * connections in turn. So a connection that gets no answer is followed by another.
+   */
+  ClientOptions diagnosing() {
+    attempts = ATTEMPTS_OF_DIAGNOSIS;
+    return this;
+  }
+
+  /** Says where the host keeps its key, unless an option or a variable gives one. */
+  ClientOptions ofHostIn(String directory) {
+    data = directory;
+    return this;
+  }
+
+  /** The address of the host. */
+  String at() {
+    return at;
+  }
+
+  boolean json() {
+    return json;
+  }
+
+  /** Connects, runs the conversation and disconnects. If the host refuses something, prints why. */
+  Future<Integer> converse(Terminal terminal, Function<SharedObjects, Future<Integer>> conversation) {
+    return converse(terminal, (vertx, objects) -> conversation.apply(objects));
+  }
+
+  /** The same for a conversation that needs timers. */
+  Future<Integer> converse(Terminal terminal, BiFunction<Vertx, SharedObjects, Future<Integer>> conversation) {
+    Endpoint host = Endpoint.connecting(at, "--at");
+    requireReadable(terminal, "--trust", trust);
+    requireReadable(terminal, "--certificate", certificate);
+    requireReadable(terminal, "--certificate-key", certificateKey);
+    if ((certificate == null) != (certificateKey == null)) {
+      throw new UsageException("--certificate and --certificate-key: give both or neither");
+    }
+    if (certificate != null && trust == null) {
+      throw new UsageException("--certificate: client certificates need TLS; give --trust FILE as well");
+    }
+    AuthKey key = AuthKey.ofClient(terminal, authkeyFile, data, user);
+    BridgeAddress address = BridgeAddress.of(host.host(), host.port(), key.bytes()).withLeaseMs(LEASE_MS)
+        .withName(command.qualifiedName() + " " + ProcessHandle.current().pid());
+    if (user != null) {
+      address = address.withUser(user);
+    }
+    if (trust != null) {
+      address = address.withTrust(terminal.resolve(trust).toString());
+    }
+    if (certificate != null) {
+      address = address.withCertificate(terminal.resolve(certificate).toString(),
+          terminal.resolve(certificateKey).toString());
+    }
+    Vertx vertx = Vertx.vertx(CommandLoop.options());
+    return connect(vertx, address, attempts)
+        .recover(failure -> Future.failedFuture(new NoConnection(failure instanceof Denied
+            ? host + " denies this client: " + failure.getMessage() + " (" + key + "; give the "
+                + (user == null ? "host's" : "user's") + " key file with --authkey-file)"
+            : "cannot connect to " + host + " (" + failure.getMessage()
+                + "); start a host there with 'holdfast serve', or give another address with --at HOST:PORT")))
+        .compose(objects -> conversation.apply(vertx, objects).eventually(objects::close))
+        .eventually(vertx::close)
+        .recover(failure -> failure instanceof HoldfastException refused
+            ? Future.succeededFuture(say(terminal, refused)) : Future.failedFuture(failure));
+  }
+
+  private static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address, int attempts) {
+    long began = System.nanoTime();
+    return SharedObjects.connect(vertx, address).recover(failure ->
+        attempts > 1 && failure instanceof Unavailable && System.nanoTime() - began > SILENCE_NANOS
+            ? connect(vertx, address, attempts - 1) : Future.failedFuture(failure));
+  }
+
+  private int say(Terminal terminal, HoldfastException failure) {
+    if (json) {
+      JsonObject line = new JsonObject().put("error", failure.code().label()).put("code", failure.code().number());
+      if (failure instanceof Failed failed) {
+        line.put("type", failed.type());
+      }
+      terminal.err().println(line.put("message", failure.getMessage()).encode());
+    } else {
+      terminal.say(Terminal.oneLine(failure.toString()));
+    }
+    return ExitCode.FAILED;
+  }
+
+  private static void requireReadable(Terminal terminal, String option, String file) {
+    if (file != null && !Files.isReadable(terminal.resolve(file))) {
+      throw UsageException.unusable(option, file, "no such file, or it cannot be read; give a PEM file");
+    }
+  }
+}

@@ -1,0 +1,442 @@
+package io.holdfast.cli.commands;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.actor.StoredActor;
+import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.settings.Declaration;
+import io.holdfast.cli.settings.DeployedClasses;
+import io.holdfast.cli.settings.PrivateFiles;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.ReadingProgress;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.backup.JournalImport;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.JournalInUse;
+import io.holdfast.journal.files.PartitionFiles;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.tools.BadExport;
+import io.holdfast.journal.tools.ClusterDirectories;
+import io.holdfast.journal.tools.ExportLine.EndLine;
+import io.holdfast.journal.tools.ExportReader;
+import io.holdfast.journal.tools.JournalCheck;
+import io.holdfast.journal.tools.JournalCut;
+import io.holdfast.journal.tools.JournalInspection;
+import io.holdfast.journal.tools.StoppedJournal;
+import io.holdfast.object.HostNotes;
+import io.holdfast.object.ObjectType;
+import io.holdfast.types.BuiltInTypes;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.StreamSupport;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "journal", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Back up a host, also while it runs. Inspect, check, repair or restore the data of a stopped one.",
+      "docs/journal-format.md describes the files."
+    },
+    subcommands = {JournalCommand.Inspect.class, JournalCommand.Verify.class, JournalCommand.Recover.class,
+        ExportCommand.class, JournalCommand.Import.class},
+    synopsisSubcommandLabel = "COMMAND",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast journal check --data /var/lib/holdfast   verify every byte",
+      "  holdfast journal export backup.jsonl              back up the host in this directory, running or not",
+      "  holdfast journal import --data new backup.jsonl   restore it into a new data directory",
+      "  holdfast journal export --data a --data b FILE    rescue the data of a cluster that has lost its quorum",
+      "  holdfast journal inspect                          list the files in ./data/journal",
+      "  holdfast journal inspect --object jobs --json     print every record of one object",
+      "  holdfast journal recover --to 4711                cut off a damaged end, keeping a copy",
+      "",
+      "Exit codes: 0 success; 1 check found problems; 2 bad usage, the host is running, or a file cannot be used."
+    })
+@ApiStatus.Internal
+public final class JournalCommand implements CliCommand {
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    throw new UsageException("journal: give a command: inspect, check, recover, export or import; see 'holdfast "
+        + "journal --help'");
+  }
+
+  /** A command on a data directory. */
+  abstract static class OfData implements CliCommand {
+    @Option(names = "--data", paramLabel = "DIR", defaultValue = "data",
+        description = "The data directory of the host (default ./data).")
+    List<String> data; // only an export takes several
+
+    @Option(names = "--shard", hidden = true, description = "The log. Version 0.1 could have several.")
+    private int shard;
+
+    @Option(names = "--shards", hidden = true, description = "The number of logs of version 0.1. It is ignored.")
+    private int shards;
+
+    @Override
+    public Future<Integer> run(Terminal terminal) {
+      try {
+        return Future.succeededFuture(work(terminal));
+      } catch (JournalInUse running) {
+        return whileInUse(terminal, running);
+      } catch (BadJournal | BadExport bad) {
+        throw new UsageException(bad.getMessage());
+      } catch (IOException e) {
+        throw unreadable(e);
+      } catch (UncheckedIOException e) {
+        throw unreadable(e.getCause());
+      }
+    }
+
+    /** A host uses the data directory. Most commands cannot work then. */
+    Future<Integer> whileInUse(Terminal terminal, JournalInUse running) {
+      throw new UsageException(running.getMessage());
+    }
+
+    private UsageException unreadable(IOException e) {
+      return UsageException.unusable("--data", String.join(", ", data),
+          AuthKey.reason(e) + "; check the disk and its permissions");
+    }
+
+    abstract int work(Terminal terminal) throws IOException;
+
+    final Path directory(Terminal terminal) {
+      return journalIn(data(terminal));
+    }
+
+    final Path journalIn(Path ofHost) {
+      if (shard != 0) { // to cut the only log at an index of another would lose data
+        throw UsageException.of("--shard", shard, "a journal has one log now; leave the option out");
+      }
+      return ofHost.resolve("journal");
+    }
+
+    final Path data(Terminal terminal) {
+      if (data.size() > 1) {
+        throw new UsageException("--data: give one directory; only an export of stopped hosts takes several");
+      }
+      return terminal.resolve(data.get(0));
+    }
+
+    final StoppedJournal open(Terminal terminal) {
+      return StoppedJournal.open(directory(terminal));
+    }
+  }
+
+  /** Those that a command works on. @param chosen the value of --partition; null for all */
+  private static List<Integer> partitions(StoppedJournal journal, Integer chosen) throws IOException {
+    List<Integer> stored = journal.partitions();
+    if (chosen != null && !stored.contains(chosen)) {
+      throw UsageException.of("--partition", chosen, "this data directory has only " + named(stored));
+    }
+    return chosen == null ? stored : List.of(chosen);
+  }
+
+  /** The partition whose entries an option counts. */
+  private static int onePartition(StoppedJournal journal, Integer chosen, String option) throws IOException {
+    List<Integer> partitions = partitions(journal, chosen);
+    if (partitions.size() > 1) {
+      throw new UsageException(option + ": this data directory has " + named(partitions) + ", each with a log of its "
+          + "own; choose one with --partition");
+    }
+    return partitions.get(0);
+  }
+
+  private static String named(List<Integer> partitions) {
+    return (partitions.size() == 1 ? "partition " : "the partitions ")
+        + String.join(", ", partitions.stream().map(String::valueOf).toList());
+  }
+
+  static ReadingProgress progress(Terminal terminal, long total) {
+    return new ReadingProgress(terminal, total, () -> System.nanoTime() / 1_000_000);
+  }
+
+  /** A command that reads facts, which may be those of the user's own classes. */
+  abstract static class OfTypes extends OfData {
+    @Option(names = "--deploy", paramLabel = "NAME=CLASS[,option=value…]",
+        description = "A class of your own that the host uses, as given to serve; repeatable.")
+    private List<String> deploy = List.of();
+
+    @Option(names = "--classpath", paramLabel = "PATH", description = "Jars and directories with the classes of "
+        + "--deploy.")
+    private List<String> classpath = List.of();
+
+    final List<ObjectType> types(Terminal terminal) {
+      DeployedClasses classes = new DeployedClasses(classpath, "--classpath", terminal);
+      List<ObjectType> types = new ArrayList<>(BuiltInTypes.all());
+      for (String text : deploy) {
+        types.add(classes.type(Declaration.parse(text, "CLASS", "--deploy")));
+      }
+      return types;
+    }
+  }
+
+  @Command(name = "inspect", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+      description = {"List the files: snapshots and segments of the log.",
+          "With --from, --limit or --object it prints records instead, one per line, without the secrets of sessions."})
+  static final class Inspect extends OfData {
+    @Option(names = "--from", paramLabel = "INDEX", description = "Start with the log entry of this index.")
+    private Long from;
+
+    @Option(names = "--limit", paramLabel = "N", description = "Print at most N records.")
+    private Long limit;
+
+    @Option(names = "--object", paramLabel = "NAME", description = "Print records of this object only.")
+    private String object;
+
+    @Option(names = "--partition", paramLabel = "N", description = "Only this partition of a divided cluster.")
+    private Integer partition;
+
+    @Option(names = "--json", description = "Print JSON, one object per line.")
+    private boolean json;
+
+    @Override
+    int work(Terminal terminal) throws IOException {
+      if (limit != null && limit < 1) {
+        throw UsageException.of("--limit", limit, "use 1 or more");
+      } else if (from != null && from < 0) {
+        throw UsageException.of("--from", from, "use 0 or more");
+      }
+      try (StoppedJournal journal = open(terminal)) {
+        boolean isDivided = journal.partitions().size() > 1;
+        long left = limit == null ? Long.MAX_VALUE : limit;
+        for (int each : from == null ? partitions(journal, partition)
+            : List.of(onePartition(journal, partition, "--from"))) {
+          if (left > 0) {
+            left -= print(terminal, new JournalInspection(journal.partition(each)), isDivided ? each : null, left);
+          }
+        }
+      }
+      return ExitCode.OK;
+    }
+
+    /** Returns how many records it has printed. @param number of the partition; null if there is only one */
+    private long print(Terminal terminal, JournalInspection inspection, Integer number, long most) throws IOException {
+      BiConsumer<ObjectNode, Function<ObjectNode, String>> show = (one, text) -> terminal.out().println(
+          json ? (number == null ? one : one.put("partition", number)).toString()
+              : (number == null ? "" : "partition " + number + ", ") + text.apply(one));
+      long[] printed = {0};
+      if (from == null && limit == null && object == null) {
+        show.accept(inspection.files(), Inspect::filesText);
+      } else {
+        inspection.records(new JournalInspection.Filter(from == null ? -1 : from, most, object), one -> {
+          printed[0]++;
+          show.accept(one, Inspect::recordText);
+        }, terminal::say);
+      }
+      return printed[0];
+    }
+
+    private static String filesText(ObjectNode files) {
+      StringBuilder text = new StringBuilder(files.get("directory").asText());
+      if (files.has("voters")) {
+        text.append(String.format("%n  log of     %s", String.join(", ", StreamSupport.stream(
+            files.get("voters").spliterator(), false).map(JsonNode::asText).toList())));
+      }
+      for (JsonNode one : files.withArray("snapshots")) {
+        text.append(String.format("%n  snapshot  up to entry %s, term %s, %s bytes  %s", one.get("index"),
+            one.get("term"), one.get("bytes"), one.get("file").asText()));
+      }
+      for (JsonNode one : files.withArray("segments")) {
+        text.append(String.format("%n  segment   entries %s to %s", one.get("first"), one.get("last")));
+        if (one.has("last_term")) {
+          text.append(one.get("first_term").equals(one.get("last_term")) ? ", term " + one.get("last_term")
+              : ", terms " + one.get("first_term") + " to " + one.get("last_term"));
+        }
+        text.append(", ").append(one.get("bytes")).append(" bytes  ").append(one.get("file").asText());
+        if (one.has("problem")) {
+          text.append(String.format("%n            %s", one.get("problem").asText()));
+        }
+      }
+      return text.toString();
+    }
+
+    private static String recordText(ObjectNode record) {
+      StringBuilder text = new StringBuilder();
+      text.append(record.has("entry") ? "entry " + record.remove("entry") : "snapshot " + record.remove("snapshot"));
+      record.remove("term");
+      text.append(": ").append(record.remove("record").asText());
+      if (record.has("object")) {
+        text.append(' ').append(record.remove("object").asText());
+      }
+      return text.append(' ').append(record).toString();
+    }
+  }
+
+  @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+      description = {"Verify every byte: checksums, records and their order. Nothing is changed.",
+          "Prints one line per problem: where it is, what it is and what to do."})
+  static final class Verify extends OfTypes {
+    @Override
+    int work(Terminal terminal) throws IOException {
+      Map<String, FactCodec> types = new HashMap<>(Map.of(StoredActor.type().name(), StoredActor.type().facts()));
+      for (ObjectType type : types(terminal)) {
+        if (type.isReplicated()) {
+          types.put(type.name(), type.facts());
+        }
+      }
+      try (StoppedJournal journal = open(terminal)) {
+        Consumer<String> problems = problem -> terminal.out().println(Terminal.oneLine(problem));
+        LongConsumer read = progress(terminal, journal.bytes());
+        List<Integer> partitions = journal.partitions();
+        JournalCheck.Summary found = new JournalCheck(journal, types, HostNotes::isStandIn, problems, read).run();
+        for (int each : partitions.subList(1, partitions.size())) {
+          try {
+            found = found.plus(new JournalCheck(journal.partition(each), types, HostNotes::isStandIn, problems, read)
+                .run());
+          } catch (BadJournal unusable) {
+            problems.accept("partition " + each + ": " + unusable.getMessage());
+            found = found.plus(new JournalCheck.Summary(0, 0, 0, 0, 0, 1, Set.of()));
+          }
+        }
+        if (partitions.size() > 1) {
+          terminal.say("checked this host's copies of " + named(partitions));
+        }
+        found.unknownTypes().forEach(type -> terminal.say("note: type '" + type + "' was checked against the recorded "
+            + "schema only; to check it "
+            + "fully, give its class with --deploy and --classpath"));
+        terminal.say(found.objects() + " objects, " + found.facts() + " facts, " + found.sessions() + " sessions in "
+            + found.entries() + " entries, " + found.bytes() + " bytes; " + (found.problems() == 0 ? "no problems"
+            : found.problems() == 1 ? "1 problem" : found.problems() + " problems"));
+        return found.problems() == 0 ? ExitCode.OK : ExitCode.FAILED;
+      }
+    }
+  }
+
+  @Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+      description = {"Cut the log after a given entry, for example before damage.",
+          "First copies the log and its snapshots to recovered-N in the same directory. Prints which objects lose how",
+          "many facts. Run 'holdfast journal check' afterwards."})
+  static final class Recover extends OfData {
+    @Option(names = "--to", paramLabel = "INDEX", required = true, description = "The last entry to keep.")
+    private long to;
+
+    @Option(names = "--partition", paramLabel = "N", description = "Whose log to cut, in a divided cluster.")
+    private Integer partition;
+
+    @Override
+    int work(Terminal terminal) throws IOException {
+      try (StoppedJournal journal = open(terminal)) {
+        int chosen = onePartition(journal, partition, "--to");
+        JournalCut.Removal lost = new JournalCut(journal.partition(chosen), to).run();
+        terminal.say("copied the log to " + lost.copy());
+        terminal.say("removed everything after entry " + to + ": " + lost.entries() + " entries, "
+            + lost.records() + " records, " + lost.allFacts() + " facts"
+            + (lost.unreadable() ? ", and an unreadable part" : ""));
+        if (chosen > 0) {
+          terminal.say("this copy can no longer take part in its cluster. If other hosts have partition " + chosen
+              + ", delete " + PartitionFiles.of(directory(terminal), chosen) + " and start this host; otherwise export "
+              + "this data directory and import it into a new one");
+        } else if (journal.voters().size() > 1 || journal.partitions().size() > 1) {
+          terminal.say("this host can no longer take part in its cluster with this log. If other hosts are left, start "
+              + "it there with an empty data directory; otherwise export the log and import it into a new one");
+        }
+        lost.facts().forEach((object, facts) -> terminal.out().println(object + "\t" + facts));
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "import", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+      description = {"Restore an export into a data directory that has no journal yet.",
+          "If any line is invalid, nothing is written."})
+  static final class Import extends OfTypes {
+    @Parameters(index = "0", paramLabel = "FILE", description = "The exported file, or - for standard input.")
+    private String file;
+
+    @Option(names = "--partitions", paramLabel = "N", defaultValue = "1", description = "Divide the objects among N "
+        + "partitions (default 1). Without --hosts, start the host with --cluster then, and let the others join it.")
+    private int partitions;
+
+    @Option(names = "--hosts", paramLabel = "N", description = "Write the data directories of a new cluster of N "
+        + "hosts, each with its share of the copies: DIR/host-1, DIR/host-2 and so on.")
+    private Integer hosts;
+
+    @Override
+    int work(Terminal terminal) throws IOException {
+      if (partitions < 1 || partitions > JournalImport.MOST_PARTITIONS) {
+        throw UsageException.of("--partitions", partitions, "use 1 to " + JournalImport.MOST_PARTITIONS
+            + ", because an import writes all of them at once");
+      } else if (hosts != null && (hosts < 2 || hosts > ClusterDirectories.COPIES * partitions)) {
+        throw UsageException.of("--hosts", hosts, "use 2 to " + ClusterDirectories.COPIES * partitions + ", because "
+            + "each partition (--partitions) has " + ClusterDirectories.COPIES + " copies. More hosts can join later");
+      }
+      List<ObjectType> types = types(terminal);
+      Path path = terminal.resolve(file);
+      if (!file.equals("-") && !Files.isReadable(path)) {
+        throw UsageException.unusable("FILE", file, "no such file, or it cannot be read; give an exported file");
+      }
+      PrivateFiles.directory(data(terminal), "--data");
+      try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path);
+          ClusterDirectories cluster = hosts == null ? null : new ClusterDirectories(data(terminal), hosts)) {
+        Path into = cluster == null ? directory(terminal) : cluster.whole();
+        EndLine end = partitions == 1 ? new JournalImport(types, new ExportReader(in)).run(into)
+            : divide(terminal, types, in, into, cluster == null ? null : cluster.id());
+        if (cluster == null) {
+          terminal.say("imported " + counted(end) + " into " + into + (partitions == 1 ? ""
+              : ", in " + partitions + " partitions; start this host with --cluster, then the others"));
+        } else {
+          cluster.finish(partitions).forEach((host, its) -> terminal.say(host + " has " + named(its)));
+          terminal.say("imported " + counted(end) + "; move each directory to a machine of its own, and start all "
+              + hosts + " hosts with the options of their cluster");
+        }
+      } catch (BadExport bad) {
+        throw new UsageException((file.equals("-") ? "standard input" : file) + ", " + bad.getMessage());
+      }
+      return ExitCode.OK;
+    }
+
+    /** Reads the export twice, so a pipe is copied first. */
+    private EndLine divide(Terminal terminal, List<ObjectType> types, InputStream in, Path into, String cluster)
+        throws IOException {
+      Path path = !file.equals("-") && Files.isRegularFile(terminal.resolve(file)) ? terminal.resolve(file) : null;
+      try (FileChannel export = path != null ? FileChannel.open(path) : FileChannel.open(
+          Files.createTempFile(data(terminal), ".holdfast-import-", ""), StandardOpenOption.READ,
+          StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) { // with mode 0600
+        if (path == null) {
+          in.transferTo(Channels.newOutputStream(export));
+        }
+        PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions, cluster);
+        EndLine end = new JournalImport(types, fromStart(export)).run(into, layout);
+        layout.actorTypes().forEach((type, spreads) -> {
+          if (!spreads) {
+            terminal.say("note: the actors of the type " + type + " stay in partition 0, because the name of another "
+                + "object begins with " + type + "/");
+          }
+        });
+        return end;
+      }
+    }
+
+    private static ExportReader fromStart(FileChannel export) throws IOException {
+      return new ExportReader(Channels.newInputStream(export.position(0)));
+    }
+  }
+
+  static String counted(EndLine end) {
+    return end.objects() + " objects, " + end.facts() + " facts, " + end.sessions() + " sessions, " + end.answers()
+        + " answers";
+  }
+}

@@ -1,0 +1,232 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.TextTable;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.HostOperations;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.Ages;
+import io.holdfast.overview.Client;
+import io.holdfast.overview.InUse;
+import io.holdfast.overview.Loss;
+import io.holdfast.overview.Namesakes;
+import io.holdfast.overview.Overview;
+import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.Overview.Held;
+import io.holdfast.overview.Overview.Queue;
+import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Who;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "top", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Show what is stuck in a host and its cluster, and why.",
+      "Then the objects that are held and waited for, the queues, what was dropped or failed, and actors by type.",
+      "Repeats every second until Ctrl-C."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast top",
+      "  holdfast top --once             show it once, for a log or a script",
+      "",
+      "Exit codes: 0 success; 1 the host refused; 2 bad usage; 3 no connection, or access denied."
+    })
+@ApiStatus.Internal
+public final class TopCommand implements CliCommand {
+  private static final OperationModel OVERVIEW = TypeModel.of(HostOperations.class).operation("overview");
+  private static final long EVERY_MS = 1_000;
+  /** A younger message is simply on its way. */
+  private static final long NOTABLE_MS = 1_000;
+  private static final int MOST_WAITING = 5;
+  private static final Pattern STOPPED = Pattern.compile("Partitions? \\d");
+  private static final String HOME_AND_CLEAR = "\033[H\033[J";
+
+  @Mixin
+  private ClientOptions client;
+
+  @Option(names = "--once", description = "Show it once.")
+  private boolean once;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    return client.diagnosing().converse(terminal, (vertx, objects) -> {
+      Promise<Integer> done = Promise.promise();
+      show(terminal, vertx, objects, done);
+      return done.future();
+    });
+  }
+
+  private void show(Terminal terminal, Vertx vertx, SharedObjects objects, Promise<Integer> done) {
+    objects.call("", "overview", Arguments.none()).onFailure(done::fail).onSuccess(value -> {
+      if (client.json()) {
+        terminal.out().println(ValueJson.toText(value));
+      } else {
+        if (!once && terminal.interactive()) {
+          terminal.out().print(HOME_AND_CLEAR);
+        }
+        print(terminal.out(), (Overview) OVERVIEW.resultObject(value));
+      }
+      if (once) {
+        done.complete(ExitCode.OK);
+      } else {
+        vertx.setTimer(EVERY_MS, again -> show(terminal, vertx, objects, done));
+      }
+    });
+  }
+
+  private static void print(PrintStream out, Overview overview) {
+    int hosts = overview.nodes().size();
+    out.println(hosts + (hosts == 1 ? " host  " : " hosts  ") + overview.clientsTotal() + " clients  "
+        + decimal(overview.rates().calls()) + " calls/s  " + decimal(overview.rates().failures()) + " failures/s  "
+        + overview.rates().waiting() + " waiting");
+    out.println();
+    if (overview.stuck().isEmpty()) {
+      out.println("Nothing is stuck.");
+    } else {
+      for (Stuck one : overview.stuck()) { // sentences are not cut
+        out.println(label(one, overview) + ": " + TextTable.plain(one.sentence()));
+      }
+    }
+    if (!overview.held().isEmpty()) {
+      out.println();
+      TextTable held = new TextTable("OBJECT", "TYPE", "STATE", "HELD BY", "FOR", "WAITING, THE NEXT ONE FIRST");
+      Namesakes namesakes = new Namesakes(overview);
+      overview.held().forEach(one -> held.add(InUse.label(one.name()), one.type(), state(one.state()),
+          holders(one, overview.clients(), namesakes),
+          one.who().held() == 0 ? "-" : Ages.text(one.who().holders().get(0).heldMs()),
+          waiting(one.who(), namesakes)));
+      held.print(out);
+    }
+    if (!overview.queues().isEmpty()) {
+      out.println();
+      TextTable queues = new TextTable("QUEUE", "STATE", "ITEMS", "IN/MIN", "OUT/MIN", "LEASED", "DEAD", "TAKERS",
+          "PUTTERS");
+      for (Queue one : overview.queues()) {
+        queues.add(InUse.label(one.name()), one.paused() ? "paused" : state(one.state()), one.items(),
+            decimal(one.inPerMin()), decimal(one.outPerMin()), one.leased(), one.dead(), one.takers(), one.putters());
+      }
+      queues.print(out);
+    }
+    if (!overview.losses().isEmpty()) {
+      out.println();
+      printLosses(out, overview);
+    }
+    if (!overview.actors().isEmpty()) {
+      out.println();
+      printActors(out, overview);
+    }
+  }
+
+  private static void printLosses(PrintStream out, Overview overview) {
+    TextTable losses = new TextTable("LOST BY", "TYPE", "WHAT", "COUNT", "LAST");
+    overview.losses().forEach(loss -> losses.add(InUse.label(loss.object()), loss.type(),
+        loss.outcome().name().toLowerCase(Locale.ROOT) + " " + loss.what(), loss.count(),
+        Ages.text(loss.agoMs()) + " ago"));
+    losses.print(out);
+    overview.losses().stream().filter(loss -> overview.stuck().stream().noneMatch(one -> tells(one, loss)))
+        .forEach(loss -> out.println(TextTable.plain(InUse.label(loss.object()) + ": " + loss.text())));
+  }
+
+  private static boolean tells(Stuck stuck, Loss loss) {
+    return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text());
+  }
+
+  /** Actors, classes, losses and partitions come with the reasons of other things: old clients know no more. */
+  private static String label(Stuck stuck, Overview overview) {
+    String age = Ages.text(stuck.sinceMs());
+    Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
+    if (loss.isPresent()) {
+      return loss.get().outcome() + " " + age + " ago";
+    } else if (overview.actors().stream().flatMap(use -> use.stalls().stream())
+        .anyMatch(stall -> stuck.objects().contains(stall.actor()))) {
+      return "ACTOR HANGS for " + age;
+    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
+      return "ACTORS WAIT for " + age;
+    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
+      return "ACTORS FAILED " + age + " ago";
+    } else if (stuck.reason() == Reason.REFUSES_WRITES && STOPPED.matcher(stuck.text()).lookingAt()) {
+      return "STOPPED for " + age;
+    } else if (stuck.reason() == Reason.REFUSES_WRITES
+        && overview.nodes().stream().noneMatch(node -> !node.ready() && stuck.text().endsWith(node.why()))) {
+      return "NO CLASS";
+    }
+    return stuck.reason().name().replace('_', ' ') + " for " + age;
+  }
+
+  private static void printActors(PrintStream out, Overview overview) {
+    TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "ON DISK", "WAITING", "LONGEST WAIT", "FAILED");
+    overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
+        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), failed(use)));
+    types.print(out);
+    Predicate<Event> isNew = event -> overview.stuck().stream().noneMatch(one -> one.text().endsWith(event.text()));
+    for (ActorUse use : overview.actors()) {
+      use.delay().filter(delay -> delay.agoMs() >= NOTABLE_MS).filter(isNew).ifPresent(delay ->
+          out.println(TextTable.plain("Longest wait of " + use.type() + ": " + delay.text())));
+      use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
+          + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
+      if (use.kept() > 0) {
+        out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
+      }
+    }
+  }
+
+  /** Those that are kept. A host of version 0.3 only counts them. */
+  private static long failed(ActorUse use) {
+    return use.kept() == 0 && use.lastFailure().isPresent() ? use.failed() : use.kept();
+  }
+
+  private static String state(Overview.State state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String decimal(double number) {
+    return String.format(Locale.ROOT, number < 10 ? "%.1f" : "%,.0f", number);
+  }
+
+  private static String holders(Held held, List<Client> clients, Namesakes namesakes) {
+    List<Who.Holds> holders = held.who().holders();
+    if (holders.isEmpty()) {
+      return "-";
+    }
+    Who.Holds first = holders.get(0);
+    String address = clients.stream().filter(one -> one.client().equals(first.client()) && !one.address().isEmpty())
+        .map(one -> " at " + one.address()).findFirst().orElse("");
+    String next = first.kind().equals(Who.JOB) ? first.leaseLeftMs().map(ms -> " in " + Ages.text(ms)).orElse("") : "";
+    return name(first.name(), first.client(), namesakes) + next + address + more(held.who().held() - 1);
+  }
+
+  private static String waiting(Who who, Namesakes namesakes) {
+    return who.waits() == 0 ? "-" : who.waiting().stream().limit(MOST_WAITING)
+        .map(wait -> name(wait.name(), wait.client(), namesakes)).collect(Collectors.joining(", "))
+        + more(who.waits() - Math.min(MOST_WAITING, who.waiting().size()));
+  }
+
+  private static String name(String name, String id, Namesakes namesakes) {
+    return !name.isEmpty() ? namesakes.label(id, name) : id.isEmpty() ? "(not known)" : id;
+  }
+
+  private static String more(int more) {
+    return more > 0 ? " and " + more + " more" : "";
+  }
+}

@@ -1,0 +1,173 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.settings.Endpoint;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.StopSignal;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.cli.terminal.VersionText;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "worker", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Run your Python classes and functions for the clients of a host.",
+      "The processes import MODULE from the current directory and offer its public classes and functions. With "
+          + "MODULE:MANAGER they offer what this manager class has registered. They run until SIGTERM or Ctrl-C, and "
+          + "finish their calls then. They attach again when the host was away. Needs Python 3.8 or later as python3 "
+          + "on the PATH."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast worker staff                  offer the classes and functions of staff.py",
+      "  holdfast worker server:Office          offer what the manager class Office of server.py has registered",
+      "  holdfast worker staff --processes 4 --at host:7871 --authkey-file host.key",
+      "",
+      "Exit codes: 0 stopped; 2 bad usage, no usable Python, or a module that cannot be imported."
+    })
+@ApiStatus.Internal
+public final class WorkerCommand implements CliCommand {
+  private static final String PROGRAM = "worker.py";
+  private static final int OLDEST = 8;
+  private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)");
+  /** Cleaners of temporary directories delete what nobody has touched for days. */
+  private static final long TOUCH_HOURS = 6;
+  private static final long LONGEST_GRACE_S = 31_536_000;
+
+  @Parameters(index = "0", paramLabel = "MODULE[:MANAGER]", description = "What to offer.")
+  private String code;
+
+  @Option(names = "--at", paramLabel = "HOST:PORT",
+      description = "The address of the host's python entrance (default 127.0.0.1:7871).")
+  private String at;
+
+  @Option(names = "--authkey-file", paramLabel = "FILE",
+      description = "The file with the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey).")
+  private String authkeyFile;
+
+  @Option(names = "--user", paramLabel = "NAME", description = "Run only the module's actors, with the permissions of "
+      + "this user. Then --at is the address of the bridge, and the key is the user's.")
+  private String user;
+
+  @Option(names = "--name", paramLabel = "NAME", description = "The name that others see (default: the module's).")
+  private String name;
+
+  @Option(names = "--processes", paramLabel = "N", description = "How many processes run functions, and how many "
+      + "others have objects (default: one for each processor).")
+  private Integer processes;
+
+  @Option(names = "--grace", paramLabel = "SECONDS", defaultValue = "30", description = "How long calls may still run "
+      + "after SIGTERM or Ctrl-C (default ${DEFAULT-VALUE}). A second signal ends them at once.")
+  private double grace;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    at = at != null ? at : user == null ? "127.0.0.1:7871" : "127.0.0.1:7870";
+    Endpoint.connecting(at, "--at");
+    if (processes != null && processes < 1) {
+      throw UsageException.of("--processes", processes, "use 1 or more");
+    }
+    if (!(grace >= 0 && grace <= LONGEST_GRACE_S)) {
+      throw UsageException.of("--grace", grace, "use a number of seconds from 0 to " + LONGEST_GRACE_S);
+    }
+    AuthKey key = AuthKey.ofClient(terminal, authkeyFile, user);
+    String python = terminal.program("python3").orElseThrow(() -> new UsageException("worker: python3 is not on the "
+        + "PATH; install Python 3." + OLDEST + " or later"));
+    return Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> {
+      requireVersion(python);
+      try {
+        return work(terminal, python, key);
+      } catch (IOException e) {
+        throw new UsageException("worker: cannot start " + python + ": " + AuthKey.reason(e));
+      } catch (InterruptedException e) {
+        throw new IllegalStateException("nobody interrupts this thread", e);
+      }
+    }, task -> new Thread(task, "worker").start())).recover(failure ->
+        Future.failedFuture(failure.getCause() instanceof UsageException usage ? usage : failure));
+  }
+
+  private static void requireVersion(String python) {
+    String said;
+    try {
+      Process process = new ProcessBuilder(python, "-c", "import sys; print('%d.%d' % sys.version_info[:2])")
+          .redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    } catch (IOException e) {
+      said = AuthKey.reason(e);
+    }
+    Matcher version = VERSION.matcher(said);
+    if (!version.matches()) {
+      throw UsageException.unusable("worker", python, "it is no Python 3 (" + UsageException.shown(said)
+          + "); put Python 3." + OLDEST + " or later on the PATH as python3");
+    } else if (Integer.parseInt(version.group(1)) < OLDEST) {
+      throw UsageException.unusable("worker", python, "it is Python " + said + "; put Python 3." + OLDEST
+          + " or later on the PATH as python3");
+    }
+  }
+
+  private int work(Terminal terminal, String python, AuthKey key) throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory("holdfast-worker");
+    Path program = directory.resolve(PROGRAM);
+    try (InputStream packed = WorkerCommand.class.getResourceAsStream("/io/holdfast/cli/" + PROGRAM)) {
+      Files.copy(packed, program);
+      ProcessBuilder command = new ProcessBuilder(command(python, program, key))
+          .directory(terminal.directory().toFile()).redirectOutput(ProcessBuilder.Redirect.INHERIT)
+          .redirectError(ProcessBuilder.Redirect.INHERIT);
+      Process workers = command.start(); // they end when their standard input does, so also with this process
+      AtomicBoolean stopped = new AtomicBoolean();
+      StopSignal.onEach(() -> {
+        if (stopped.getAndSet(true)) {
+          workers.destroyForcibly();
+        } else {
+          workers.toHandle().destroy(); // the process itself would close its input, too
+        }
+      });
+      while (!workers.waitFor(TOUCH_HOURS, TimeUnit.HOURS)) {
+        FileTime now = FileTime.fromMillis(System.currentTimeMillis());
+        Files.setLastModifiedTime(program, now);
+        Files.setLastModifiedTime(directory, now);
+      }
+      return stopped.get() ? ExitCode.OK : workers.exitValue();
+    } finally {
+      Files.deleteIfExists(program);
+      Files.deleteIfExists(directory);
+    }
+  }
+
+  private List<String> command(String python, Path program, AuthKey key) {
+    List<String> command = new ArrayList<>(List.of(python, program.toString(), code, "--at=" + at,
+        "--grace=" + grace, "--end-with-input"));
+    if (!key.origin().equals(AuthKey.VARIABLE)) {
+      command.add("--authkey-file=" + key.origin());
+    }
+    if (user != null) {
+      command.add("--user=" + user);
+    }
+    if (name != null) {
+      command.add("--name=" + name);
+    }
+    if (processes != null) {
+      command.add("--processes=" + processes);
+    }
+    return command;
+  }
+}

@@ -1,0 +1,66 @@
+package io.holdfast.cli.terminal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Turns SIGTERM and Ctrl-C into events. A shutdown hook would not do: the exit code would be 143, and the hooks of
+ * libraries would run at the same time and break calls that are still being answered.
+ */
+@ApiStatus.Internal
+public final class StopSignal {
+  /** The documentation promises a stop within 10 s. */
+  private static final long LONGEST_STOP_MS = 9_000;
+
+  private StopSignal() {
+  }
+
+  /** Runs the action on a signal. The process exits with 0 a few seconds later at most, whatever the action does. */
+  public static void on(Runnable action) {
+    onEach(() -> {
+      CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS)
+          .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
+      action.run();
+    });
+  }
+
+  /** Runs the action on each signal, which then has no other effect. */
+  public static void onEach(Runnable action) {
+    onEach(action, "TERM", "INT");
+  }
+
+  /** Runs the action on each SIGHUP, which then does not end the process. Windows has no such signal. */
+  public static void onHangUp(Runnable action) {
+    if (!System.getProperty("os.name").startsWith("Windows")) {
+      onEach(action, "HUP");
+    }
+  }
+
+  private static void onEach(Runnable action, String... names) {
+    try {
+      // by reflection: the compiler warns about this class, and there is no replacement for it
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
+      Object handler = Proxy.newProxyInstance(StopSignal.class.getClassLoader(), new Class<?>[] {handlerType},
+          (proxy, method, arguments) -> {
+            if (method.getName().equals("handle")) {
+              action.run();
+              return null;
+            }
+            return method.getName().equals("hashCode") ? (Object) System.identityHashCode(proxy)
+                : method.getName().equals("equals") ? (Object) (proxy == arguments[0]) : "stop";
+          });
+      Constructor<?> named = signal.getConstructor(String.class);
+      Method handle = signal.getMethod("handle", signal, handlerType);
+      for (String name : names) {
+        handle.invoke(null, named.newInstance(name), handler);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this Java has no sun.misc.Signal; use an OpenJDK of 17 or later", e);
+    }
+  }
+}

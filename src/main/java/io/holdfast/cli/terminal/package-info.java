@@ -1,0 +1,2 @@
+/** What all commands share: the terminal, exit codes, errors of usage, and tables. */
+package io.holdfast.cli.terminal;

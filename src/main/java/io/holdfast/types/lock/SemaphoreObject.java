@@ -1,0 +1,13 @@
+package io.holdfast.types.lock;
+
+import io.holdfast.model.Changeable;
+import io.holdfast.model.Default;
+import io.holdfast.types.SharedSemaphore;
+import org.jetbrains.annotations.ApiStatus;
+
+@ApiStatus.Internal
+public final class SemaphoreObject extends PermitsObject implements SharedSemaphore {
+  SemaphoreObject(@Changeable @Default("1") long value, @Default("true") boolean owned) {
+    super(value, owned, false);
+  }
+}

@@ -1,0 +1,2 @@
+/** The types that a session holds: locks, conditions and semaphores. */
+package io.holdfast.types.lock;

@@ -1,0 +1,108 @@
+package io.holdfast.types.state;
+
+import io.holdfast.object.Clock;
+import io.holdfast.object.KeptTimes;
+import io.holdfast.object.SharedObject;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/** An object of a built-in type: it can undo every fact, and parts of its state can end by themselves. */
+@ApiStatus.Internal
+public abstract class BuiltInObject<F> extends SharedObject<F> {
+  public static final Future<Void> DONE = Future.succeededFuture();
+
+  /** Whatever {@link #change} changes, it also adds here. */
+  public final UndoLog undos = new UndoLog();
+  private List<TimedState> lifetimes = List.of(); // few objects have any
+
+  /** Changes the state as the fact says; see {@link SharedObject#apply}. */
+  protected abstract void change(F fact);
+
+  @Override
+  protected final void apply(F fact) {
+    change(fact);
+    undos.end();
+  }
+
+  @Override
+  protected final Runnable undo(F fact) {
+    return undos.begin();
+  }
+
+  /**
+   * Times that protect a holder, who cannot extend them while there is no host: they begin again after a restart.
+   *
+   * @param whenOver commits that these have ended, earliest first
+   */
+  protected final <K> Lifetimes<K> lifetimes(Consumer<List<K>> whenOver) {
+    return add(new Lifetimes<>(this, whenOver));
+  }
+
+  /**
+   * Times that a user has asked for: they go on through restarts.
+   *
+   * @param name tells them from the object's other times in a snapshot, so it must stay the same
+   */
+  protected final <K> Lifetimes<K> keptLifetimes(String name, Class<K> keys, Consumer<List<K>> whenOver) {
+    return kept(new DatedLifetimes<>(this, name, keys, whenOver));
+  }
+
+  /** As above, of any kind. */
+  protected final <T extends TimedState & KeptTimes> T kept(T made) {
+    keep(made);
+    return add(made);
+  }
+
+  private <T extends TimedState> T add(T made) {
+    List<TimedState> all = new ArrayList<>(lifetimes);
+    all.add(made);
+    lifetimes = List.copyOf(all);
+    return made;
+  }
+
+  @Override
+  protected final void begins() {
+    lifetimes.forEach(TimedState::begin);
+    begun();
+  }
+
+  /** The object serves from now on; see {@link SharedObject#begins}. */
+  protected void begun() {
+  }
+
+  /** Called before every call, too: the timer may be late. */
+  @Override
+  public final void catchUp() {
+    for (TimedState each : lifetimes) {
+      each.endOverdue();
+    }
+  }
+
+  @Override
+  protected final void closed() {
+    lifetimes.forEach(TimedState::stop);
+  }
+
+  /** {@link #nowMs}, for {@link Lifetimes}. */
+  public final long clockMs() {
+    return nowMs();
+  }
+
+  /** {@link #wallMs}, for {@link Lifetimes}. */
+  public final long wallClockMs() {
+    return wallMs();
+  }
+
+  /** {@link #isDurable}, for {@link Lifetimes}. */
+  public final boolean outlivesHost() {
+    return isDurable();
+  }
+
+  /** {@link #after}, for {@link Lifetimes}. */
+  final Clock.Timer timer(long delayMs, Runnable turn) {
+    return after(delayMs, turn);
+  }
+}

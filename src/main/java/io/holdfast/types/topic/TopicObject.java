@@ -1,0 +1,297 @@
+package io.holdfast.types.topic;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Gap;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.Changeable;
+import io.holdfast.model.Default;
+import io.holdfast.model.Wait;
+import io.holdfast.object.SharedObject;
+import io.holdfast.object.WaitLine;
+import io.holdfast.types.MessageRange;
+import io.holdfast.types.Messages;
+import io.holdfast.types.SharedTopic;
+import io.holdfast.types.state.BuiltInObject;
+import io.holdfast.types.state.Bulk;
+import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
+import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A topic. The published messages and the options determine which messages it keeps, so dropping the oldest needs no
+ * fact.
+ */
+@ApiStatus.Internal
+public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements SharedTopic<Value> {
+  sealed interface TopicFact permits Published, Moved, Unsubscribed, Began {
+  }
+
+  record Published(Value message) implements TopicFact {
+  }
+
+  /** A subscription exists, and reads from this number next. */
+  record Moved(String name, long next) implements TopicFact {
+  }
+
+  record Unsubscribed(String name) implements TopicFact {
+  }
+
+  /** In a snapshot: the number of the first message that follows. */
+  record Began(long oldest) implements TopicFact {
+  }
+
+  private static final int LONGEST_HISTORY = 1_000_000;
+  private static final long LARGEST_HISTORY = 1L << 30;
+
+  private int history;
+  private long historyBytes;
+
+  private final MessageLog log = new MessageLog(undos);
+  private Map<String, Long> subscriptions = new LinkedHashMap<>(2);
+  private final WaitLine readers = openWhile(() -> false); // each reader has a condition of its own
+
+  private Map.Entry<String, Long> slowest; // of the subscriptions; null until it is needed again
+  private Messages<Value> latestRead; // what one reader was given is given to all who ask for the same
+
+  TopicObject(@Changeable @Default("1000") int history, @Changeable @Default("16777216") long historyBytes) {
+    if (history < 1 || history > LONGEST_HISTORY) {
+      throw new BadArguments("'history' is 1 to " + LONGEST_HISTORY + " messages, not " + history);
+    }
+    if (historyBytes < 1 || historyBytes > LARGEST_HISTORY) {
+      throw new BadArguments("'history_bytes' is 1 to " + LARGEST_HISTORY + " bytes, not " + historyBytes);
+    }
+    this.history = history;
+    this.historyBytes = historyBytes;
+  }
+
+  // ---------------------------------------------------------------- publish
+
+  @Override
+  public Future<Long> publish(Value message) {
+    requireSmall(message);
+    commit(new Published(message));
+    return Future.succeededFuture(log.next() - 1);
+  }
+
+  @Override
+  public Future<Long> publishMany(List<Value> messages) {
+    Bulk.requireAtMost(messages, "messages");
+    if (messages.isEmpty()) {
+      throw new BadArguments("'messages' must have at least one message");
+    }
+    messages.forEach(this::requireSmall);
+    messages.forEach(message -> commit(new Published(message)));
+    return Future.succeededFuture(log.next() - 1);
+  }
+
+  private void requireSmall(Value message) {
+    if (Weight.of(List.of(message), historyBytes + 1) > historyBytes) {
+      throw new TooLarge("the message is larger than " + historyBytes + " bytes, the topic's history_bytes; send it "
+          + "in parts, or create a topic with a larger history_bytes");
+    }
+  }
+
+  // ---------------------------------------------------------------- read
+
+  @Override
+  public Future<Messages<Value>> read(long from, int most, Wait wait) {
+    Bulk.requireMost(most);
+    requireKept(from, "read");
+    if (from < 1 || from > log.next()) {
+      throw new BadArguments("'from' is " + log.oldest() + " to " + log.next()
+          + ", the number of the next message, not " + from);
+    }
+    return messages(from, most, wait);
+  }
+
+  @Override
+  public Future<Messages<Value>> next(String name, int most, Wait wait) {
+    Bulk.requireMost(most);
+    long from = requireSubscription(name);
+    requireKept(from, "acknowledge " + (log.oldest() - 1) + " to go on, or read");
+    return messages(from, most, wait);
+  }
+
+  /** All callers that wait here wait for the next message, and go on together. */
+  private Future<Messages<Value>> messages(long from, int most, Wait wait) {
+    return readers.enterOr(wait, () -> from < log.next(), () -> new Messages<>(from, List.of(), from), () -> {
+      requireKept(from, "read"); // more may have come at once than are kept
+      return kept(from, most);
+    });
+  }
+
+  private Messages<Value> kept(long from, int most) {
+    int asked = (int) Math.min(most, log.next() - from);
+    if (latestRead == null || latestRead.first() != from || latestRead.next() != from + asked) {
+      Bulk room = new Bulk(most);
+      List<Value> messages = log.from(from).takeWhile(room::admits).toList();
+      latestRead = new Messages<>(from, messages, from + messages.size());
+    }
+    return latestRead;
+  }
+
+  private void requireKept(long from, String toGoOn) {
+    if (from >= 1 && from < log.oldest()) {
+      throw new Gap("message " + from + " is no longer kept; " + toGoOn + " from " + log.oldest()
+          + ", the oldest there is");
+    }
+  }
+
+  @Override
+  public Future<MessageRange> range() {
+    return Future.succeededFuture(new MessageRange(log.oldest(), log.next()));
+  }
+
+  // ---------------------------------------------------------------- subscriptions
+
+  @Override
+  public Future<Long> subscribe(String name, Optional<Long> from) {
+    Long there = subscriptions.get(name);
+    if (there != null) {
+      return Future.succeededFuture(there);
+    }
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new BadArguments("a subscription's name has 1 to " + LONGEST_NAME + " characters, not " + name.length());
+    }
+    if (subscriptions.size() >= MOST_SUBSCRIPTIONS) {
+      throw new TooLarge("the topic has " + subscriptions.size() + " subscriptions, its limit; unsubscribe some");
+    }
+    long next = from.orElse(log.next());
+    requireKept(next, "subscribe");
+    if (next < 1 || next > log.next()) {
+      throw new BadArguments("'from' is " + log.oldest() + " to " + log.next()
+          + ", the number of the next message, not " + next);
+    }
+    commit(new Moved(name, next));
+    return Future.succeededFuture(next);
+  }
+
+  @Override
+  public Future<Long> acknowledge(String name, long number) {
+    long next = requireSubscription(name);
+    if (number >= log.next()) {
+      throw new BadArguments("message " + number + " is not published yet; the next one is " + log.next());
+    }
+    if (number < next) {
+      return Future.succeededFuture(next);
+    }
+    commit(new Moved(name, number + 1));
+    return Future.succeededFuture(number + 1);
+  }
+
+  @Override
+  public Future<Boolean> unsubscribe(String name) {
+    boolean there = subscriptions.containsKey(name);
+    if (there) {
+      commit(new Unsubscribed(name));
+    }
+    return Future.succeededFuture(there);
+  }
+
+  @Override
+  public Future<Map<String, Long>> subscriptions() {
+    return Future.succeededFuture(new LinkedHashMap<>(subscriptions));
+  }
+
+  private long requireSubscription(String name) {
+    Long next = subscriptions.get(name);
+    if (next == null) {
+      String shown = name.length() <= 60 ? name : name.substring(0, 60) + "…";
+      throw new Failed("KeyError", "the topic has no subscription '" + shown + "'; subscribe first",
+          List.of(Value.of(shown)), "");
+    }
+    return next;
+  }
+
+  // ---------------------------------------------------------------- state
+
+  @Override
+  protected void change(TopicFact fact) {
+    latestRead = null;
+    undos.add(() -> latestRead = null);
+    if (fact instanceof Published published) {
+      log.add(published.message());
+      trim();
+    } else if (fact instanceof Moved moved) {
+      moves(moved.name(), moved.next());
+      undos.put(subscriptions, moved.name(), moved.next());
+    } else if (fact instanceof Unsubscribed gone) {
+      moves(gone.name(), Long.MAX_VALUE);
+      Map<String, Long> before = subscriptions;
+      undos.add(() -> subscriptions = before); // they have an order, so a removed one cannot just be put back
+      subscriptions = new LinkedHashMap<>(before);
+      subscriptions.remove(gone.name());
+    } else if (fact instanceof Began began) {
+      log.begin(began.oldest());
+    }
+  }
+
+  @Override
+  protected void applyOptionsOf(SharedObject<?> changed) {
+    history = ((TopicObject) changed).history;
+    historyBytes = ((TopicObject) changed).historyBytes;
+    latestRead = null;
+    trim();
+  }
+
+  /** To drop old messages is what a topic is for. Only those that a subscription has not read are a loss. */
+  private void trim() {
+    long oldest = log.oldest();
+    while (log.size() > history || log.weight() > historyBytes && log.size() > 1) {
+      log.dropOldest();
+    }
+    if (log.oldest() > oldest && !subscriptions.isEmpty() && log.oldest() > slowest().getValue()) {
+      reportDropped(log.oldest() - Math.max(oldest, slowest().getValue()), "unread messages", "The subscription '"
+          + slowest().getKey() + "' is too far behind. Read faster, raise history or history_bytes, or unsubscribe.");
+    }
+  }
+
+  private Map.Entry<String, Long> slowest() {
+    if (slowest == null) {
+      Map.Entry<String, Long> found = Collections.min(subscriptions.entrySet(), Map.Entry.comparingByValue());
+      slowest = Map.entry(found.getKey(), found.getValue());
+    }
+    return slowest;
+  }
+
+  /** The subscription moves to this number, or ends. */
+  private void moves(String name, long next) {
+    if (slowest != null && (name.equals(slowest.getKey()) || next < slowest.getValue())) {
+      slowest = null;
+    }
+    undos.add(() -> slowest = null);
+  }
+
+  @Override
+  protected Stream<TopicFact> snapshot() {
+    Stream<TopicFact> first = Stream.of(new Began(log.oldest()));
+    Stream<TopicFact> messages = log.from(log.oldest()).map(Published::new);
+    Stream<TopicFact> positions = subscriptions.entrySet().stream().map(one -> new Moved(one.getKey(), one.getValue()));
+    return Stream.of(first, messages, positions).flatMap(part -> part);
+  }
+
+  @Override
+  protected long itemCount() {
+    return log.size();
+  }
+
+  @Override
+  protected void describe(BiConsumer<String, Value> details) {
+    details.accept("messages", Value.of(log.size()));
+    details.accept("bytes", Value.of(log.weight()));
+    details.accept("oldest", Value.of(log.oldest()));
+    details.accept("next", Value.of(log.next()));
+    details.accept("subscriptions", Value.of(subscriptions.size()));
+    details.accept("history", Value.of(history));
+    details.accept("history_bytes", Value.of(historyBytes));
+  }
+}
