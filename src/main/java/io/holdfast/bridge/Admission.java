@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
+import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.value.DictValue;
@@ -35,6 +36,7 @@ final class Admission {
   private final String peer;
   private final Handshake handshake;
   private boolean isResuming;
+  private boolean holdsFrames;
 
   Admission(BridgeConnection connection, BridgeSetup setup, NetSocket socket, String peer) {
     this.connection = connection;
@@ -159,12 +161,10 @@ final class Admission {
     Future<Session> resumed = setup.host().sessions().resume(wanted.session(), proved.name(),
         secret -> !connection.isClosed() && Handshake.provesSecret(request, wanted, secret), client(request),
         connection);
-    if (resumed.isComplete()) {
-      resumed(replyAddress, request, proved, resumed);
-      return;
-    }
-    isResuming = true; // another host keeps the session
+    isResuming = true;
+    holdsFrames = setup.host().role().map(Role.Leader.class::isInstance).orElse(true);
     resumed.onComplete(done -> connection.loop().run(() -> {
+      holdsFrames = false;
       try {
         if (!connection.isClosed()) {
           resumed(replyAddress, request, proved, resumed);
@@ -178,8 +178,15 @@ final class Admission {
         proved.leave();
         connection.answersLater();
         connection.answeredLate(replyAddress, refused);
+      } finally {
+        connection.readOnSoon();
       }
     }));
+  }
+
+  /** Frames behind a resume wait for it where it takes only a moment. Elsewhere, pings must be answered meanwhile. */
+  boolean mayRead() {
+    return !holdsFrames;
   }
 
   private void resumed(String replyAddress, Handshake.Login request, Principal proved, Future<Session> resumed) {

@@ -35,6 +35,7 @@ final class AdmittedClient {
   private final UnreadAnswers unread;
   private PlainTraffic plain; // null until the client uses the event bus
   private Watches watches; // null until the client watches something
+  private boolean isEnding; // its session learns that on another thread
 
   AdmittedClient(BridgeConnection connection, BridgeSetup setup, Session session, Principal principal,
       ConnectionOutput out, OpenCalls calls) {
@@ -220,6 +221,7 @@ final class AdmittedClient {
     connection.answersLater();
     unread.tell();
     HandoffBatch.now(); // calls before the goodbye still run
+    isEnding = true;
     host.sessions().end(session).onComplete(ended -> connection.loop().run(
         () -> connection.answeredLate(replyAddress, ended.cause())));
     connection.flush();
@@ -228,11 +230,12 @@ final class AdmittedClient {
   void endSession() {
     unread.tell();
     HandoffBatch.now();
+    isEnding = true;
     host.sessions().end(session);
   }
 
   boolean hasEnded() {
-    return session.hasEnded();
+    return isEnding || session.hasEnded();
   }
 
   /** The host is stopping. */

@@ -100,7 +100,7 @@ final class BridgeConnection implements Session.Attachment {
 
   /** Whether the client has room for the answer to another frame. */
   boolean mayRead() {
-    return !isOver() && calls.mayRead() && (client == null || client.mayRead());
+    return !isOver() && calls.mayRead() && (client == null ? admission.mayRead() : client.mayRead());
   }
 
   boolean hasOpenCalls() {

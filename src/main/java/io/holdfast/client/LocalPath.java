@@ -6,9 +6,15 @@ import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.TimeUnit;
 
 /** Hands calls to the host of this JVM by reference, without the event bus. */
 final class LocalPath implements CallPath, Session.Attachment {
+  /** A cluster may have no leader now. The session then ends when it has one. */
+  private static final long LONGEST_CLOSE_MS = 1_000;
+
   private final Host host;
   private volatile Session session;
   private volatile Runnable doubted = () -> { };
@@ -82,7 +88,12 @@ final class LocalPath implements CallPath, Session.Attachment {
   @Override
   public Future<Void> close() {
     closed = true;
-    host.sessions().end(session);
-    return Future.succeededFuture();
+    Future<Void> ended = host.sessions().end(session);
+    if (isClosed()) { // its threads may have ended
+      return Future.succeededFuture();
+    }
+    Promise<Void> released = ((VertxInternal) host.vertx()).promise();
+    ended.onComplete(released);
+    return released.future().timeout(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS).otherwiseEmpty();
   }
 }

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
+import io.holdfast.host.cluster.LocalParts;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.monitor.CallRates;
@@ -22,13 +23,15 @@ import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.QuotaExchange;
+import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.ObjectsAddress;
 import io.holdfast.host.routing.Router;
-import io.holdfast.host.session.SessionTable;
+import io.holdfast.host.session.Connections;
+import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
@@ -128,7 +131,8 @@ public final class Host implements Shareable {
   private final LocalObjects objects;
   private final HostedActors actors;
   private final Runnable stopWatchingClasses;
-  private final SessionTable sessions;
+  private final Ledgers ledgers;
+  private final Connections sessions;
   private final Metrics metrics;
   private final HostOverview overview;
   private final Router router;
@@ -154,13 +158,15 @@ public final class Host implements Shareable {
     journal = options.getJournal();
     clock = platform.clock();
     directory = platform.network().<Directory>map(network -> new ClusterDirectory(network.nodeId(),
-        journal instanceof ReplicatedLog log ? log : null, network.members(), network.transport(), clock, options))
+        journal instanceof ReplicatedLog log ? log : null, network.members(), network.transport(), clock, options,
+        new Parts(platform)))
         .orElseGet(() -> new LoneDirectory(journal.node().orElseGet(() -> UUID.randomUUID().toString()),
-            this::hasEntrances));
+            this::hasEntrances, clock));
     heap = HeapGuard.ofThisHeap(HEAP_PERCENT, platform.usedHeap(), clock::nowMs, this::collectGarbage);
     frameMemory = new FrameMemory(heap, clock);
-    sessions = new SessionTable(clock, () -> directory.nodeId() + "/" + platform.newId(), platform::newSecret,
-        options.getMaxSessions(), options.getLongestLeaseMs(), journal);
+    ledgers = new Ledgers(directory, clock, options.getMaxSessions());
+    sessions = new Connections(ledgers, directory, clock, platform::newId, platform::newSecret,
+        options.getLongestLeaseMs());
     metrics = new Metrics(clock);
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
     metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
@@ -168,15 +174,14 @@ public final class Host implements Shareable {
     ObjectsInUse inUse = new ObjectsInUse(clock::nowMs);
     AuditLog audit = new AuditLog(clock, sessions::find, this::typeOf);
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
-        new Time(clock::nowMs, clock::wallMs), sessions, options.getLimits(), heap::isFull, metrics::meter, inUse,
+        new Time(clock::nowMs, clock::wallMs), ledgers.own(), options.getLimits(), heap::isFull, metrics::meter, inUse,
         new UnfitStates(), this::dropped, this::client, call -> audit.watch(call, Principal.TRUSTED));
-    objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors);
+    objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors, this::servicesOf);
     objects.setQuotas(options.getQuotas());
-    actors = new HostedActors(vertx, shared, objects, directory, clock);
+    actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
     stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
-    partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors), shared, sessions, directory,
-        clock);
+    partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors, ledgers), shared, directory);
     if (journal.durable()) {
       JournalMeter ofAll = new JournalMeter();
       metrics.journal(() -> layout().isDivided() ? ofAll.sum(partitions.loads()) : journal.load());
@@ -186,24 +191,76 @@ public final class Host implements Shareable {
     QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
-        rates, () -> notReady().orElse(null),
+        ledgers.own(), rates, () -> notReady().orElse(null),
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
-    router = new Router(objects, actors, directory, service, sessions, partitions, audit);
-    actors.connect(router, router::read);
-    if (directory instanceof ClusterDirectory cluster) {
-      cluster.connect(new ClusterDirectory.Parts(router, partitions, objects, actors, sessions, this::needed,
-          heap::isFull, platform::newId));
-    }
-    partitions.begin();
+    router = new Router(objects, actors, directory, service, sessions, ledgers, audit);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
     anonymousIdleMs = options.getAnonymousIdleMs();
-    chores = List.of(clock.every(SessionTable.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
+    chores = List.of(clock.every(Ledgers.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
         clock.every(History.SAMPLE_EVERY_MS, overview::sample),
         clock.every(Math.max(100, anonymousIdleMs / 4), this::dropIdle));
+  }
+
+  /** This host, as the core of its cluster sees it. */
+  private final class Parts implements LocalParts {
+    private final Platform platform;
+
+    Parts(Platform platform) {
+      this.platform = platform;
+    }
+
+    @Override
+    public Routes router() {
+      return router;
+    }
+
+    @Override
+    public Partitions partitions() {
+      return partitions;
+    }
+
+    @Override
+    public LocalObjects objects() {
+      return objects;
+    }
+
+    @Override
+    public HostedActors actors() {
+      return actors;
+    }
+
+    @Override
+    public Connections sessions() {
+      return sessions;
+    }
+
+    @Override
+    public Ledgers ledgers() {
+      return ledgers;
+    }
+
+    @Override
+    public Future<Set<String>> needed() {
+      return Host.this.needed();
+    }
+
+    @Override
+    public boolean isShortOfMemory() {
+      return heap.isFull();
+    }
+
+    @Override
+    public String newId() {
+      return platform.newId();
+    }
+  }
+
+  private ObjectVerticle.ObjectServices servicesOf(int partition) {
+    return partitions.servicesOf(partition);
   }
 
   private Future<String> typeOf(String name) {
@@ -211,7 +268,9 @@ public final class Host implements Shareable {
   }
 
   private void sweep(CallRates rates, QuotaExchange quotas) {
-    sessions.sweep();
+    ledgers.sweep();
+    ledgers.look();
+    actors.tellFloors();
     quotas.look();
     actors.offered().look();
     rates.measure(clock.nowMs());
@@ -405,8 +464,14 @@ public final class Host implements Shareable {
 
   /** The sessions opened at this node. */
   @ApiStatus.Internal
-  public SessionTable sessions() {
+  public Connections sessions() {
     return sessions;
+  }
+
+  /** What the objects of this node know of sessions. */
+  @ApiStatus.Internal
+  public Ledgers ledgers() {
+    return ledgers;
   }
 
   /** Whether other processes can reach this host: it has a bridge or a python entrance. */
@@ -778,7 +843,7 @@ public final class Host implements Shareable {
   private Future<Void> end() {
     chores.forEach(Clock.Timer::stop);
     stopWatchingClasses.run();
-    sessions.sweep(); // the journal learns what clients have confirmed since the last one
+    ledgers.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
     return clock.atMost(LONGEST_HAND_OVER_MS, directory.handOver()).eventually(() -> { // else the others elect one

@@ -20,6 +20,11 @@ public record Caller(String session, String holder, long callId, long floor, lon
   /** The greatest length of {@link #open}. */
   public static final int MOST_OPEN = 1_024;
 
+  /** This and the three deprecated methods are left from version 0.3. {@code Sender} has taken their place. */
+  @Deprecated
+  @ApiStatus.Internal
+  public static final String OF_MESSAGES = "$actors";
+
   /**
    * Ends the id of a session whose client opens no instances of Python classes. It is in the id because only that goes
    * with a call to every host. Hosts of 0.3 leave it out, and their clients get what they always got.
@@ -42,6 +47,24 @@ public record Caller(String session, String holder, long callId, long floor, lon
   /** A caller who has the answers to all calls below the floor. */
   public Caller(String session, String holder, long callId, long floor) {
     this(session, holder, callId, floor, null);
+  }
+
+  @Deprecated
+  @ApiStatus.Internal
+  public static String ofMessagesFrom(int partition) {
+    return new Sender.OtherOutbox(partition).session();
+  }
+
+  @Deprecated
+  @ApiStatus.Internal
+  public static boolean isOfMessages(String session) {
+    return Sender.of(session) instanceof Sender.Outbox;
+  }
+
+  @Deprecated
+  @ApiStatus.Internal
+  public static boolean isOfOtherPartition(String session) {
+    return Sender.of(session) instanceof Sender.OtherOutbox;
   }
 
   /** Whether the client of this session opens no instances of Python classes. @param session null for none */

@@ -396,7 +396,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       parked.sessionEnded(known);
       known.sweep(floor);
       object.sessionEnded(session); // what it leased goes back for that reason, whether it was received or not
-      putBackUnread(session, known, known.hasUnconfirmed() ? host.sessions().lastFloor(session, floor)
+      putBackUnread(session, known, known.hasUnconfirmed() ? host.sessions().endEverywhere(session, floor)
           : Future.succeededFuture(floor));
     }
   }

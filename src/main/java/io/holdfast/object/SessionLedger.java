@@ -76,12 +76,12 @@ public interface SessionLedger {
   }
 
   /**
-   * Below which number a session that has ended had all its answers. It may have said so to another partition, so this
-   * waits for all of them, and never fails. Completes on any thread.
+   * Has all partitions store the end of a session that has ended here, and gives the number below which it had all its
+   * answers: it may have said so to another partition. Never fails. Completes on any thread.
    *
    * @param floor what the object knows
    */
-  default Future<Long> lastFloor(String session, long floor) {
+  default Future<Long> endEverywhere(String session, long floor) {
     return Future.succeededFuture(floor);
   }
 

@@ -7,6 +7,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
@@ -153,13 +154,7 @@ class AuthenticationTest extends BridgeHost {
       return quiet.future();
     });
     RawClient waiting = stranger();
-    byte[] challenge = waiting.challenge();
-    Base64.Encoder base64 = Base64.getEncoder();
-    waiting.send(RawClient.send("holdfast.auth", "prove", new JsonObject().put("op", "prove")
-        .put("nonce", base64.encodeToString(NONCE))
-        .put("proof", base64.encodeToString(AuthProof.client(RawClient.KEY, challenge, NONCE)))
-        .put("resume", new JsonObject().put("session", session.id())
-            .put("proof", base64.encodeToString(AuthProof.resume(session.secret(), challenge, NONCE))))));
+    waiting.send(proveResuming(waiting, session));
     eventually("the first resume", displaced.future()::isComplete);
 
     host().sessions().resume(session.id(), session.secret(), Future::succeededFuture);
@@ -167,6 +162,26 @@ class AuthenticationTest extends BridgeHost {
     waiting.expectClosed();
     quiet.complete();
     assertThat(resume(stranger(), session.id(), session.secret()).getBoolean("resumed")).isTrue();
+  }
+
+  @Test
+  void aCallRightBehindAResumeWaitsForIt() {
+    Session session = host().sessions().open(60_000, Future::succeededFuture);
+    RawClient client = stranger();
+    client.sendBytes(Buffer.buffer(RawClient.frame(proveResuming(client, session))).appendBytes(RawClient.frame(
+        RawClient.send("holdfast.objects", "status", new JsonObject().put("op", "status")))).getBytes());
+    assertThat(client.read().getJsonObject("body").getBoolean("resumed")).isTrue();
+    assertThat(client.read().getString("type")).isEqualTo("message");
+  }
+
+  private static JsonObject proveResuming(RawClient client, Session session) {
+    byte[] challenge = client.challenge();
+    Base64.Encoder base64 = Base64.getEncoder();
+    return RawClient.send("holdfast.auth", "prove", new JsonObject().put("op", "prove")
+        .put("nonce", base64.encodeToString(NONCE))
+        .put("proof", base64.encodeToString(AuthProof.client(RawClient.KEY, challenge, NONCE)))
+        .put("resume", new JsonObject().put("session", session.id())
+            .put("proof", base64.encodeToString(AuthProof.resume(session.secret(), challenge, NONCE)))));
   }
 
   @Test

@@ -60,6 +60,15 @@ class LocalClientTest {
   }
 
   @Test
+  void whatAClientHeldIsFreeWhenItHasClosed() throws Exception {
+    for (int round = 0; round < 200; round++) {
+      SharedObjects other = await(objects.openAnother(0));
+      await(other.lock("door").acquire(Wait.none()));
+      await(other.close());
+    }
+  }
+
+  @Test
   void aHandlerThatThrowsDoesNotStopTheObjectForOthers() throws Exception {
     SharedQueue<Value> queue = objects.queue("queue");
     await(queue.size());

@@ -12,12 +12,16 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.holdfast.host.link.BusTransport;
 import io.holdfast.host.link.ContextClock;
 import io.holdfast.journal.ClusterJournal;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The packages of the host have no cycles, and its core can run in a simulation. The API cannot move, so {@code
@@ -35,6 +39,23 @@ class HostPackagesTest {
   @Test
   void subPackagesHaveNoCycles() {
     slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster", "session"})
+  void theFilesOfAPackageHaveNoCycles(String name) {
+    slices().assignedFrom(new SliceAssignment() {
+      @Override
+      public SliceIdentifier getIdentifierOf(JavaClass type) {
+        return type.getPackageName().equals(ROOT + "." + name) ? SliceIdentifier.of(type.getName().split("\\$")[0])
+            : SliceIdentifier.ignore();
+      }
+
+      @Override
+      public String getDescription() {
+        return "the files of " + name;
+      }
+    }).should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test

@@ -212,7 +212,10 @@ class ComebackScriptsTest {
       SimulatedHost lost = cluster.follower();
       lost.kill();
       SimulatedHost empty = cluster.join();
-      cluster.world.until("the start", SimulatedCluster.REPLACE_AFTER_MS, empty.ready()::succeeded);
+      // Only the first copy has to come before the other host counts as lost: one may take 10 s to catch up.
+      cluster.world.until("a copy", SimulatedCluster.REPLACE_AFTER_MS,
+          () -> cluster.consensus.voters.contains(empty.log.id()));
+      cluster.world.await("the start", empty.ready());
       IntStream.range(0, partitions).forEach(one -> assertThat(empty.log.ofPartition(one).isCurrent()).isTrue());
       IntStream.range(0, partitions).forEach(one -> assertThat(cluster.consensus(one).voters).hasSize(3)
           .noneMatch(voter -> VoterIds.hostOf(voter).equals(lost.log.id())));

@@ -41,7 +41,7 @@ class PlantedBugsTest {
         "call.fail(new Unavailable(why));\n        return;", "ran, though"),
     LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, last);", "", "ran"),
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though"),
-    ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.cluster.SessionChecks", "Collections.max(all.<Long>list())", "floor",
+    ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.session.Ledgers", "Collections.max(all.<Long>list())", "floor",
         "has come back"),
     TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES("actor.MessageRelay", "Math.min(earliest, latest + 1)",
         "latest + 1_000", "every message of an actor has arrived"),

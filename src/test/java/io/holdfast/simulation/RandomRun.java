@@ -10,7 +10,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionLeader;
 import io.holdfast.model.Caller;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.IntValue;
@@ -277,14 +276,13 @@ public final class RandomRun {
   /** Otherwise its lease runs, and its session will end under it. */
   private boolean isKnownToBeThere(SimulatedClient client) {
     SimulatedLog elected = cluster.consensus.leader();
-    Session session = elected == null || !client.isConnected() ? null
-        : elected.host.host().sessions().find(client.session());
-    Session.Attachment attachment = session == null ? null : session.attachment();
-    return attachment != null && attachment.otherNode().orElse(elected.host.nodeId).equals(client.host().nodeId);
+    return elected != null && client.isConnected() && elected.host.host().ledgers().of(0).stream()
+        .flatMap(first -> first.all()).anyMatch(session -> session.id().equals(client.session())
+            && session.state().equals(new Session.AtNode(client.host().nodeId)));
   }
 
   private void auditPartitions() {
-    world.run(SessionLeader.LONGEST_SILENCE_MS + 2_000); // until the sessions of lost hosts have ended
+    world.run(12_000); // until the sessions of lost hosts have ended
     cluster.awaitBalance(cluster.hosts().stream().filter(host -> host.log != null
         && !promises.layout().retired().contains(host.log.id())).map(host -> host.machine).toList(), BALANCING_MS);
     Future<Value> rest = cluster.leader().call(Caller.anonymous(), queue, "get_many", Value.of(ITEMS), Value.of(0));

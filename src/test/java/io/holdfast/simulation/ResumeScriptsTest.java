@@ -4,8 +4,8 @@ import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
@@ -101,7 +101,7 @@ class ResumeScriptsTest {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
       SimulatedClient client = cluster.client(at, LEASE_MS);
-      SessionTable sessions = at.host().sessions();
+      Connections sessions = at.host().sessions();
       Session known = sessions.find(client.session());
       cluster.network.set(at.machine, cluster.leader().machine, Wire.DROPS);
       at.entrance.execute(() -> sessions.detach(known, known.attachment()));
@@ -116,7 +116,7 @@ class ResumeScriptsTest {
   void aSessionEndsWhoseClientLeavesBeforeTheLeaderHasHeardOfIt() {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
-      SessionTable sessions = at.host().sessions();
+      Connections sessions = at.host().sessions();
       Session.Attachment connection = Future::succeededFuture;
       cluster.network.set(at.machine, cluster.leader().machine, Wire.DROPS);
       Session session = cluster.world.await("a session", at.ask(host ->
@@ -182,11 +182,12 @@ class ResumeScriptsTest {
       SimulatedClient client = cluster.client(at, LEASE_MS);
       String session = client.session();
       SimulatedHost leader = cluster.leader();
-      SessionTable sessions = leader.host().sessions();
-      Session known = sessions.find(session);
+      Connections sessions = leader.host().sessions();
+      byte[] secret = sessions.find(session).secret();
       Session.Attachment givenUp = Future::succeededFuture;
       cluster.network.set(leader.machine, at.machine, Wire.DROPS);
-      cluster.world.await("the late attempt", leader.ask(host -> sessions.resume(session, known.secret(), givenUp)));
+      Session known = cluster.world.await("the late attempt",
+          leader.ask(host -> sessions.resume(session, secret, givenUp)));
       leader.entrance.execute(() -> sessions.detach(known, givenUp));
       cluster.world.run(200);
       cluster.network.heal();

@@ -4,8 +4,8 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -176,7 +176,7 @@ final class SimulatedClient {
       return opened.future();
     }
 
-    private Future<Void> attach(SessionTable sessions, String resumed, byte[] proof) {
+    private Future<Void> attach(Connections sessions, String resumed, byte[] proof) {
       if (leaseMs == WITHOUT_SESSION) {
         return Future.succeededFuture();
       }

@@ -8,11 +8,11 @@ import io.holdfast.host.cluster.Placement.Kind;
 import io.holdfast.host.cluster.Placement.Move;
 import io.holdfast.host.cluster.Placement.Site;
 import io.holdfast.host.cluster.Placement.State;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Balancer {
   private static final Logger logger = LoggerFactory.getLogger(Balancer.class);
-  private static final String MOVE = "partition.move";
   private static final long PAUSE_AFTER_FAILURE_MS = 2_000;
   private static final long LOOK_WHILE_EMPTYING_MS = 200;
   /** How long {@link #retire} waits for its answer. The moves go on after that. */
@@ -54,6 +53,11 @@ final class Balancer {
   private long restUntilMs = Long.MIN_VALUE;
   private String latestFailure = "";
 
+  /** To the leader of a partition: a {@link Move}, and the voters that it was planned for. */
+  @Message.Topic("partition.move")
+  private record Order(String kind, String who, List<String> voters) implements Message<Void> {
+  }
+
   Balancer(PartitionCores cores, Division division, PartitionCore.Node node, long replaceAfterMs) {
     this.cores = cores;
     this.division = division;
@@ -63,9 +67,8 @@ final class Balancer {
     link = node.link();
     clock = node.clock();
     census = new Census(peers, layouts);
-    cores.forEachEver(core -> link.answer(core.leadership.topic(MOVE), (from, said) -> core.voters
-        .change(() -> carryOut(core, Kind.valueOf(said.text(0)), said.text(1), said.list(2).texts()))
-        .map(Value.none())));
+    cores.forEachEver(core -> link.answer(core.index, Order.class, (from, said) -> core.voters
+        .change(() -> carryOut(core, Kind.valueOf(said.kind), said.who, said.voters))));
   }
 
   /** The copies as this node sees them. On any thread. */
@@ -135,7 +138,7 @@ final class Balancer {
   /** Asks each founder that has no copy yet to begin one. Nothing moves until all partitions have had a leader. */
   private Future<?> found(Placement now) {
     PartitionLayout layout = layouts.current();
-    List<Future<Value>> asked = new ArrayList<>();
+    List<Future<String>> asked = new ArrayList<>();
     for (PartitionCore core : cores.all().subList(1, layout.count())) {
       List<String> voters = layout.founders().get(core.index).stream().map(host -> VoterIds.ofFounder(host, core.index))
           .toList();
@@ -164,8 +167,8 @@ final class Balancer {
   private Future<Void> make(Move move) {
     Group group = move.group();
     String node = nodeOf(group.leader()).orElseThrow();
-    return link.ask(node, cores.get(group.partition()).leadership.topic(MOVE), Value.of(move.kind().name()),
-        Value.of(move.who()), Value.from(group.voters())).compose(moved -> clock.ask(() -> {
+    return link.ask(node, group.partition(), new Order(move.kind().name(), move.who(), group.voters()))
+        .compose(moved -> clock.ask(() -> {
           if (move.kind() != Kind.LEAD) { // the next leader says so itself
             logger.info("host {} {} partition {}", VoterIds.hostOf(move.who()),
                 move.kind() == Kind.ADD ? "has got a copy of" : "no longer keeps", group.partition());

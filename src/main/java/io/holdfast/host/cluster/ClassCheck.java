@@ -22,17 +22,16 @@ final class ClassCheck {
   private static final int MOST_NAMED = 3;
 
   private final Peers peers;
-  private final ClusterDirectory.Parts local;
+  private final LocalParts local;
   private final Set<String> missed = new TreeSet<>();
-  private volatile HostClasses own;
+  private volatile HostClasses own = HostClasses.UNKNOWN;
   private Set<String> earlier; // the nodes that were there when this one had started; null until then
   private boolean isHeld;
   private int looksBehind;
 
-  ClassCheck(Peers peers, ClusterDirectory.Parts local) {
+  ClassCheck(Peers peers, LocalParts local) {
     this.peers = peers;
     this.local = local;
-    read();
   }
 
   /** The classes of this host may have changed. */

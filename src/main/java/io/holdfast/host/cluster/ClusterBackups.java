@@ -2,17 +2,16 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.object.Clock;
-import io.holdfast.value.BytesValue;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,7 +38,7 @@ final class ClusterBackups {
     this.cores = cores;
     link = node.link();
     clock = node.clock();
-    ids = node.local().ids();
+    ids = node.local()::newId;
     new HeldCopies(cores, link, clock);
   }
 
@@ -74,29 +73,30 @@ final class ClusterBackups {
   private final class Copy implements JournalCopy {
     private final String id = ids.get();
     private final List<String> nodes = cores.all().stream().map(core -> core.leadership.leader()).toList();
-    private final Clock.Timer keeping = clock.every(HeldCopies.IDLE_MS / 4, () -> tellAll(HeldCopies.KEEP));
+    private final Clock.Timer keeping = clock.every(HeldCopies.IDLE_MS / 4, () -> tellAll(HeldCopies.Keep::new));
     private volatile List<List<Part>> files; // of each partition
 
     Future<JournalCopy> make() {
       return ofEach(HeldCopies.LONGEST_HOLD_MS, "its leader is too slow to open its files", this::hold)
           .compose(held -> {
             files = held;
-            return ofEach(WAIT_FOR_LEADERS_MS, "its leader has no quorum", each -> ask(each, HeldCopies.RELEASE, 0));
+            return ofEach(WAIT_FOR_LEADERS_MS, "its leader has no quorum",
+                each -> ask(each, new HeldCopies.Release(id, each)));
           }).<JournalCopy>map(this).onFailure(e -> close());
     }
 
     private Future<List<Part>> hold(int partition) {
-      return ask(partition, HeldCopies.HOLD, 0).map(all -> Fields.of(all).values().stream().map(Fields::of)
-          .map(file -> new Part(PartitionFiles.prefix(partition) + file.text(0), file.number(1))).toList());
+      return ask(partition, new HeldCopies.Hold(id, partition)).map(all -> all.stream()
+          .map(file -> new Part(PartitionFiles.prefix(partition) + file.path(), file.bytes())).toList());
     }
 
-    private Future<Value> ask(int partition, String topic, long offset) {
+    private <A> Future<A> ask(int partition, Message<A> message) {
       return nodes.get(partition) == null ? Future.failedFuture(new Unavailable("it has lost its leader"))
-          : link.ask(nodes.get(partition), topic, Value.of(id), Value.of(partition), Value.of(offset));
+          : link.ask(nodes.get(partition), message);
     }
 
-    private void tellAll(String topic) {
-      IntStream.range(0, nodes.size()).forEach(partition -> ask(partition, topic, 0));
+    private void tellAll(BiFunction<String, Integer, Message<Void>> message) {
+      IntStream.range(0, nodes.size()).forEach(partition -> ask(partition, message.apply(id, partition)));
     }
 
     @Override
@@ -119,14 +119,14 @@ final class ClusterBackups {
     }
 
     private Future<byte[]> read(int partition, long at) {
-      return ask(partition, HeldCopies.READ, at).map(bytes -> ((BytesValue) bytes).value())
+      return ask(partition, new HeldCopies.Read(id, partition, at))
           .recover(e -> Future.failedFuture(failure(partition, e.getMessage())));
     }
 
     @Override
     public void close() {
       keeping.stop();
-      tellAll(HeldCopies.END);
+      tellAll(HeldCopies.End::new);
     }
   }
 }

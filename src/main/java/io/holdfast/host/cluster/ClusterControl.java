@@ -34,9 +34,6 @@ public final class ClusterControl {
   /** In place of what the status says about votes. */
   private static final String WITHOUT_LOG = "This cluster keeps no copies: each object lives in the memory of one "
       + "host, and is lost with it.";
-  static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
-  /** Without a quorum, the voters cannot be changed, so nothing that is done to the running cluster helps. */
-  static final String RESCUE = "If they cannot come back, follow 'The quorum is lost for good' in docs/running.md.";
   private static final long ELECTION_MS = 3_000;
   private static final Comparator<ClusterHost> BY_ADDRESS = Comparator.comparing(ClusterHost::address)
       .thenComparing(ClusterHost::id);
@@ -230,7 +227,7 @@ public final class ClusterControl {
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   public Optional<String> problem() {
-    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + HELP);
+    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + Survival.HELP);
   }
 
   private static int voters(List<ClusterHost> hosts) {
@@ -254,7 +251,7 @@ public final class ClusterControl {
       return available ? WITHOUT_LOG : "The cluster has not begun: it waits for more hosts.";
     } else if (present < majority(voters)) {
       return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
-          + "one is back: start the missing hosts, or check the network. " + RESCUE;
+          + "one is back: start the missing hosts, or check the network. " + Survival.RESCUE;
     } else if (!available) {
       return "No host owns the objects now, although " + there + ". Try again in a moment.";
     }
@@ -263,7 +260,7 @@ public final class ClusterControl {
     Optional<ClusterHost> ill = hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst();
     if (ill.isPresent()) {
       return survives + ": " + shown(ill.get()) + " keeps no copy now, because " + problems.get(ill.get().id()) + ". "
-          + "There, " + HELP + ".";
+          + "There, " + Survival.HELP + ".";
     } else if (spare > 0) {
       return survives + ".";
     }

@@ -6,19 +6,14 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.HostOptions;
-import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
-import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.ObjectPlaces;
 import io.holdfast.host.objects.PartitionEvents;
-import io.holdfast.host.objects.Partitions;
-import io.holdfast.host.objects.Routes;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
@@ -36,7 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -48,7 +44,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ClusterDirectory implements Directory {
-  private static final String NEEDED = "name.needed";
   private static final long LOOK_WHILE_STARTING_MS = 50;
 
   private final ReplicatedLog log; // of partition 0; null if this node cannot vote
@@ -62,79 +57,32 @@ public final class ClusterDirectory implements Directory {
   private final OldestLeads oldest; // null if this node can vote
   private final Promise<Void> ready = Promise.promise();
   private final List<Runnable> atStop = new ArrayList<>();
-  private Parts local; // this and the rest: set by connect
-  private ClassCheck classes;
-  private PartitionCores cores;
-  private Founding founding; // null if this node cannot vote
-  private FirstVoters firstVoters;
-  private LeaderSessions leaderSessions;
-  private FollowerSessions followerSessions;
-  private SessionChecks sessionChecks;
-  private Division division;
-  private Balancer balancer;
-  private ClusterControl control;
-  private ClusterBackups backups;
+  private final LocalParts local;
+  private final ClassCheck classes;
+  private final PartitionCores cores;
+  private final Founding founding; // null if this node cannot vote
+  private final FirstVoters firstVoters;
+  private final Division division;
+  private final Balancer balancer;
+  private final ClusterControl control;
+  private final ClusterBackups backups;
 
-  /**
-   * What the core needs of its host.
-   *
-   * @param needed gives the names of all objects that those of this node and its clients refer to
-   * @param ids makes unguessable ids
-   */
-  public record Parts(Routes router, Partitions partitions, LocalObjects objects, HostedActors actors,
-      SessionTable sessions, Supplier<Future<Set<String>>> needed, BooleanSupplier isShortOfMemory,
-      Supplier<String> ids) {
+  /** Gives the sender's anonymous objects that those of the receiver, or its clients, refer to. */
+  @Message.Topic("name.needed")
+  private record Needed() implements Message<List<String>> {
   }
 
   /** @param log that of partition 0; null for a node that cannot vote */
   public ClusterDirectory(String nodeId, ReplicatedLog log, Membership members, Transport transport, Scheduler clock,
-      HostOptions options) {
+      HostOptions options, LocalParts local) {
     this.log = log;
     this.members = members;
     this.clock = clock;
     this.options = options;
+    this.local = local;
     leadership = new Leadership(nodeId, 0, clock);
     link = new NodeLink(transport, nodeId, this::mayBeThere, clock);
-    peers = new Peers(leadership, link, members, options, log, clock);
-    layouts = new Layouts(link, peers);
-    oldest = log == null ? new OldestLeads(nodeId, options, members, peers) : null;
-  }
-
-  private boolean mayBeThere(String node) {
-    return peers.mayBeThere(node);
-  }
-
-  // ---------------------------------------------------------------- start and end
-
-  /** Completes the core. The parts of the host need this directory first, so the constructor cannot. */
-  public void connect(Parts parts) {
-    local = parts;
-    classes = new ClassCheck(peers, parts);
-    PartitionCore.Node node = new PartitionCore.Node(log, link, peers, layouts, clock, parts, classes,
-        this::routeAgain);
-    cores = new PartitionCores(leadership, node, () -> ready.future().isComplete());
-    PartitionCore first = cores.first();
-    layouts.connect(type -> parts.actors().classes().model(type) != null, (next, publish) -> {
-      cores.adopt(next, publish);
-      division.look();
-    });
-    founding = log == null ? null : new Founding(first, node, members, options.getExpectedVoters());
-    firstVoters = new FirstVoters(log, first, peers, layouts, clock, options.getExpectedVoters());
-    leaderSessions = new LeaderSessions(leadership, first.forwarder, link, parts.sessions(), clock);
-    followerSessions = new FollowerSessions(leadership, first.forwarder, link, parts.sessions(), clock);
-    sessionChecks = new SessionChecks(cores, node);
-    parts.sessions().openToCluster(followerSessions, sessionChecks);
-    first.succession.beforeFollowing(followerSessions::introduce);
-    if (oldest != null) {
-      first.electedBy(oldest::ownTerm);
-    }
-    division = new Division(first, node, options.getPartitions());
-    balancer = new Balancer(cores, division, node, options.getReplaceAfterMs());
-    control = new ClusterControl(first, node, division, balancer);
-    backups = new ClusterBackups(cores, node);
-    link.answer(NEEDED, (from, said) -> parts.needed().get().map(all -> Value.from(all.stream()
-        .filter(name -> Names.isAnonymous(name) && isAt(name, from)).toList())));
-    peers.tell(new Peers.Listener() {
+    peers = new Peers(leadership, link, members, options, log, clock, new Peers.Listener() {
       @Override
       public void met(String other, Peer said, boolean isNew) {
         lookWhoBegins(); // first: a voter must not hear that this node leads
@@ -146,7 +94,35 @@ public final class ClusterDirectory implements Directory {
       public void left(String other) {
         ClusterDirectory.this.left(other);
       }
-    }, cores);
+    }, this::cores);
+    layouts = new Layouts(link, peers, type -> local.actors().classes().model(type) != null, this::adopt);
+    oldest = log == null ? new OldestLeads(nodeId, options, members, peers) : null;
+    classes = new ClassCheck(peers, local);
+    PartitionCore.Node node = new PartitionCore.Node(log, oldest, link, peers, layouts, clock, local, classes,
+        this::routeAgain);
+    cores = new PartitionCores(leadership, node, () -> ready.future().isComplete());
+    PartitionCore first = cores.first();
+    founding = log == null ? null : new Founding(first, node, members, options.getExpectedVoters());
+    firstVoters = new FirstVoters(log, first, peers, layouts, clock, options.getExpectedVoters());
+    division = new Division(first, node, options.getPartitions());
+    balancer = new Balancer(cores, division, node, options.getReplaceAfterMs());
+    control = new ClusterControl(first, node, division, balancer);
+    backups = new ClusterBackups(cores, node);
+    link.answer(Needed.class, (from, said) -> local.needed().map(all -> all.stream()
+        .filter(name -> Names.isAnonymous(name) && isAt(name, from)).toList()));
+  }
+
+  private boolean mayBeThere(String node) {
+    return peers.mayBeThere(node);
+  }
+
+  private PartitionCores cores() {
+    return cores;
+  }
+
+  private void adopt(PartitionLayout next, Runnable publish) {
+    cores.adopt(next, publish);
+    division.look();
   }
 
   /** Durable anonymous objects are in partition 0, and the objects of other partitions may refer to them. */
@@ -155,15 +131,17 @@ public final class ClusterDirectory implements Directory {
         : layout().isDivided() && node.equals(leadership.leader());
   }
 
+  // ---------------------------------------------------------------- start and end
+
   /** Starts to take part in the cluster. Other nodes may call this one from now on. */
   public Future<Void> open() {
+    classes.read();
     return (log == null ? Future.<Void>succeededFuture() : log.start(local.partitions().first()))
         .compose(running -> link.open(this::receive, peers::unreachable))
         .compose(open -> members.listen(() -> clock.run(peers::greetFound)))
         .onSuccess(listening -> clock.run(() -> {
           if (!isStopped()) {
             atStop.add(clock.every(Peers.LOOK_EVERY_MS, this::look)::stop);
-            atStop.add(clock.every(SessionTable.SWEEP_EVERY_MS, sessionChecks::sweep)::stop);
             atStop.add(local.actors().classes().whenChanged(() -> {
               classes.read();
               clock.run(division::look);
@@ -268,10 +246,6 @@ public final class ClusterDirectory implements Directory {
     division.look();
     balancer.look();
     peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
-    if (leadership.role() instanceof Role.Follower follower && follower.leader() != null
-        && peers.looks() % Peers.LOOKS_TO_REFRESH == 0) {
-      followerSessions.refresh(follower.leader());
-    }
   }
 
   /** A cluster begins with its log, or without one at its oldest host. */
@@ -291,7 +265,7 @@ public final class ClusterDirectory implements Directory {
       mayHaveHadObjects |= core.left(node);
     }
     link.left(node);
-    leaderSessions.left(node);
+    local.ledgers().left(node);
     if (mayHaveHadObjects) {
       cores.first().succession.remind();
     }
@@ -331,8 +305,8 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
-  public boolean takes(Call call) {
-    return cores.of(call.target().name()).forwarder.takes(call);
+  public boolean tryTake(Call call) {
+    return cores.of(call.target().name()).forwarder.tryTake(call);
   }
 
   @Override
@@ -410,8 +384,43 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
-  public void answer(String topic, NodeLink.Topic answer) {
-    link.answer(topic, answer);
+  public boolean isAlone() {
+    return false;
+  }
+
+  @Override
+  public boolean isMember(String node) {
+    return node.equals(nodeId()) || mayBeThere(node);
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    return !node.equals(nodeId()) && link.isSilent(node);
+  }
+
+  @Override
+  public <A> Future<A> ask(String node, Message<A> message) {
+    return link.ask(node, message);
+  }
+
+  @Override
+  public <A> Future<A> askLeader(int partition, Message<A> message) {
+    return cores.get(partition).forwarder.ask(message);
+  }
+
+  @Override
+  public <T> Future<T> insist(Supplier<Future<T>> attempt, Predicate<Throwable> again) {
+    return cores.first().forwarder.insist(attempt, again);
+  }
+
+  @Override
+  public <M extends Message<A>, A> void answer(Class<M> kind, Message.Handler<M, A> handler) {
+    link.answer(kind, handler);
+  }
+
+  @Override
+  public <M extends Message<A>, A> void answerAsLeader(Class<M> kind, IntFunction<Message.Handler<M, A>> handlers) {
+    cores.forEachEver(core -> core.forwarder.answerAsLeader(kind, handlers.apply(core.index)));
   }
 
   @Override
@@ -431,7 +440,7 @@ public final class ClusterDirectory implements Directory {
       needed.put(nodeId(), local.objects().all().keySet().stream().filter(Names::isAnonymous)
           .collect(Collectors.toSet()));
     }
-    return Future.all(otherHosts().stream().map(node -> link.ask(node, NEEDED)
-        .onSuccess(all -> needed.put(node, Set.copyOf(Fields.of(all).texts())))).toList()).map(needed);
+    return Future.all(otherHosts().stream().map(node -> link.ask(node, new Needed())
+        .onSuccess(all -> needed.put(node, Set.copyOf(all)))).toList()).map(needed);
   }
 }

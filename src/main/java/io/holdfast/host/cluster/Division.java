@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -42,13 +43,11 @@ final class Division {
   private static final Logger logger = LoggerFactory.getLogger(Division.class);
   /** Twice the time after which an idle actor is unloaded, and less than a call waits for its partition. */
   private static final long LONGEST_UNLOADING_MS = 10_000;
-  private static final String BEGIN = "layout.begin";
-  private static final String ACTORS = "layout.actors";
 
   private final PartitionCore first;
   private final Layouts layouts;
   private final Peers peers;
-  private final ClusterDirectory.Parts local;
+  private final LocalParts local;
   private final Scheduler clock;
   private final Set<String> proposed = new HashSet<>(); // types of actors that this node has asked about
   private final Set<String> refused = new HashSet<>();
@@ -57,6 +56,16 @@ final class Division {
   private boolean isAsking;
   private Future<Void> lastChange = Future.succeededFuture();
 
+  /** A new cluster should have so many. Gives the layout, as does the next. */
+  @Message.Topic("layout.begin")
+  private record Begin(int partitions) implements Message<Value> {
+  }
+
+  /** The sender has the class of these actors. */
+  @Message.Topic("layout.actors")
+  private record Actors(String type) implements Message<Value> {
+  }
+
   Division(PartitionCore first, PartitionCore.Node node, int wanted) {
     this.first = first;
     this.wanted = wanted;
@@ -64,9 +73,9 @@ final class Division {
     peers = node.peers();
     local = node.local();
     clock = node.clock();
-    first.forwarder.answerAsLeader(BEGIN, (from, said) -> change(() -> layouts.current().isDivided() || !isNew()
-        ? layouts.current() : divided((int) said.number(0))).map(done -> layouts.current().toValue()));
-    first.forwarder.answerAsLeader(ACTORS, (from, said) -> change(() -> withActors(said.text(0)))
+    first.forwarder.answerAsLeader(Begin.class, (from, said) -> change(() -> layouts.current().isDivided() || !isNew()
+        ? layouts.current() : divided(said.partitions)).map(done -> layouts.current().toValue()));
+    first.forwarder.answerAsLeader(Actors.class, (from, said) -> change(() -> withActors(said.type))
         .map(done -> layouts.current().toValue()));
   }
 
@@ -83,12 +92,12 @@ final class Division {
       return;
     } else if (wanted > 1 && !isAsking) {
       isAsking = true;
-      ask(BEGIN, Value.of(wanted)).onComplete(this::begun);
+      ask(new Begin(wanted)).onComplete(this::begun);
     }
     if (layouts.current().isDivided()) {
       local.actors().classes().models().stream().map(TypeModel::name).filter(type ->
           !layouts.current().actorTypes().containsKey(type) && !refused.contains(type) && proposed.add(type))
-          .forEach(type -> ask(ACTORS, Value.of(type)).onComplete(done -> proposed.remove(type)).onFailure(e -> {
+          .forEach(type -> ask(new Actors(type)).onComplete(done -> proposed.remove(type)).onFailure(e -> {
             if (e instanceof TooLarge && refused.add(type)) {
               logger.error("the actors of the type {} cannot run: {}", type, e.getMessage());
             }
@@ -96,8 +105,8 @@ final class Division {
     }
   }
 
-  private Future<Void> ask(String topic, Value argument) {
-    return first.forwarder.ask(topic, argument).transform(answer -> clock.ask(() -> {
+  private Future<Void> ask(Message<Value> wish) {
+    return first.forwarder.ask(wish).transform(answer -> clock.ask(() -> {
       if (answer.succeeded()) {
         layouts.adopt(PartitionLayout.of(answer.result()));
       }

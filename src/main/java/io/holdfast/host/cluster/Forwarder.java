@@ -6,6 +6,8 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.link.Message;
+import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Question;
@@ -28,13 +30,14 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends calls to the leader of a partition, and is the only code that sends one again. When the leader changes, a call
- * that is under way goes on at the next one if it has not run, or if a second run does no harm: the log has the answers
- * of numbered calls. Any other fails with {@code Unknown}. Only the node at which a call has entered does this; the
- * others return the call to it.
+ * Sends calls and messages to the leader of a partition, and is the only code that sends one again. When the leader
+ * changes, a call that is under way goes on at the next one if it has not run, or if a second run does no harm: the log
+ * has the answers of numbered calls. Any other fails with {@code Unknown}. Only the node at which a call has entered
+ * does this; the others return the call to it.
  *
  * <p>Callable from any thread, unless a method says otherwise. Calls wait on the core's thread.
  */
@@ -44,6 +47,7 @@ final class Forwarder {
   /** How long a call waits for the next leader, unless its deadline is earlier. */
   private static final long LONGEST_WAIT_MS = 30_000;
   private static final long RETRY_MS = 50;
+  private static final long INSIST_MS = 500;
   /** One more is refused, unless it may have run or is a {@link Question}. */
   private static final int MOST_WAITING = 100_000;
 
@@ -89,7 +93,7 @@ final class Forwarder {
     new Trip(call).await(false);
   }
 
-  /** The object is here, but this node has not {@link #takes taken} the call. */
+  /** The object is here, but this node has not {@link #tryTake taken} the call. */
   void queueUp(Call call) {
     new Trip(call).await(true);
   }
@@ -100,15 +104,30 @@ final class Forwarder {
     return call.answer();
   }
 
-  /** Asks the leader about a topic that it {@link #answerAsLeader answers}. */
-  Future<Value> ask(String topic, Value... arguments) {
-    return ask(null, new Question(leadership.topic(topic), arguments));
+  /** Asks the leader what it {@link #answerAsLeader answers}. */
+  <A> Future<A> ask(Message<A> message) {
+    Question<A> question = new Question<>(leadership.partition(), message);
+    Future<A> reply = question.reply();
+    ask(null, question);
+    return reply;
+  }
+
+  /** See {@link Messenger#insist}: for messages to one node, which no other can take in its place. */
+  <T> Future<T> insist(Supplier<Future<T>> attempt, Predicate<Throwable> again) {
+    return attempt.get().recover(failure -> insistAfter(failure, attempt, again));
+  }
+
+  /** The same, when the first attempt has failed. */
+  <T> Future<T> insistAfter(Throwable failure, Supplier<Future<T>> attempt, Predicate<Throwable> again) {
+    return Future.future(later -> clock.after(INSIST_MS, () ->
+        (leadership.role() instanceof Role.Stopped || !again.test(failure) ? Future.<T>failedFuture(failure)
+            : insist(attempt, again)).onComplete(later)));
   }
 
   // ---------------------------------------------------------------- running here, in a term that may end
 
-  /** Whether this node runs the call. If its term ends before the answer, the call goes on at the next leader. */
-  boolean takes(Call call) {
+  /** See {@link Directory#tryTake}. */
+  boolean tryTake(Call call) {
     Term term = leadership.serving();
     if (term == null || mustQueue() && !(call instanceof NodeCall)) {
       return false;
@@ -122,12 +141,19 @@ final class Forwarder {
     return ahead.get() > 0 && !(clock.isCurrent() && isSendingOn);
   }
 
-  /** Answers questions while this node keeps the sessions. A former leader must not deny what it has forgotten. */
-  void answerAsLeader(String topic, NodeLink.Topic answer) {
-    link.answer(leadership.topic(topic), (from, arguments) -> {
+  /**
+   * Answers messages while this node keeps the sessions. A former leader must not deny what it has forgotten. Nor may
+   * it agree late: its own node has told the next leader all that it knew.
+   */
+  <M extends Message<A>, A> void answerAsLeader(Class<M> kind, Message.Handler<M, A> handler) {
+    link.answer(leadership.partition(), kind, (from, message) -> {
       Term term = leadership.keeping();
-      return term == null ? Future.failedFuture(NodeLink.ELSEWHERE) : answer.answer(from, arguments)
-          .recover(e -> Future.failedFuture(endedWith(term, e) ? NodeLink.ELSEWHERE : e));
+      if (term == null) {
+        return Future.failedFuture(NodeLink.ELSEWHERE);
+      }
+      Future<A> answer = handler.answer(from, message);
+      return clock.here(answer).transform(done -> leadership.role().term() != term || endedWith(term, done.cause())
+          ? Future.failedFuture(NodeLink.ELSEWHERE) : answer);
     });
   }
 
@@ -152,6 +178,11 @@ final class Forwarder {
   }
 
   // ---------------------------------------------------------------- waiting; on the core's thread
+
+  /** This node was elected: what the last leader still answers does not count, and is asked again. */
+  void recall() {
+    link.leaderIs(leadership.partition(), leadership.nodeId(), false);
+  }
 
   /** Changes the role. If that node leads then, all calls go there that wait or that others have not answered. */
   void changeLeader(String node, Runnable changeRole) {

@@ -1,12 +1,11 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Note;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,8 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Founding {
   private static final Logger logger = LoggerFactory.getLogger(Founding.class);
-  private static final String PREPARE = "found.prepare";
-  private static final String ACCEPT = "found.accept";
   private static final long RETRY_MS = 250;
   /** Hosts that are started together come within this time, and are not worth a warning. */
   private static final int LOOKS_TO_WARN = 10;
@@ -59,6 +56,15 @@ final class Founding {
     }
   }
 
+  /** Both give the {@link Consent#lines} of the receiver. */
+  @Message.Topic("found.prepare")
+  private record Prepare(String ballot, List<String> quorum, List<String> seeds) implements Message<List<String>> {
+  }
+
+  @Message.Topic("found.accept")
+  private record Accept(List<String> proposal) implements Message<List<String>> {
+  }
+
   private final ReplicatedLog log;
   private final Leadership leadership;
   private final Voters voters;
@@ -84,9 +90,9 @@ final class Founding {
     peers = node.peers();
     link = node.link();
     clock = node.clock();
-    ids = node.local().ids();
-    link.answer(PREPARE, (from, said) -> prepare(said.text(0), said.list(1).texts(), said.list(2).texts()));
-    link.answer(ACCEPT, (from, said) -> accept(Consent.of(said.list(0).texts())));
+    ids = node.local()::newId;
+    link.answer(Prepare.class, (from, said) -> prepare(said.ballot, said.quorum, said.seeds));
+    link.answer(Accept.class, (from, said) -> accept(Consent.of(said.proposal)));
   }
 
   private Consent own() {
@@ -154,12 +160,12 @@ final class Founding {
   private Future<Consent> propose(List<String> quorum) {
     Consent wish = new Consent("", "", newCluster(), votersOf(quorum));
     String ballot = Consent.ballot(++round, ids.get());
-    Value list = Value.from(members.seeds().stream().map(Membership.Seed::address).toList());
-    return askAll(quorum, ballot, PREPARE, Value.of(ballot), Value.from(quorum), list).compose(promises -> {
+    List<String> seeds = members.seeds().stream().map(Membership.Seed::address).toList();
+    return askAll(quorum, ballot, new Prepare(ballot, quorum, seeds)).compose(promises -> {
       Consent value = promises.stream().filter(each -> !each.accepted.isEmpty())
           .max(Comparator.comparing(Consent::accepted)).orElse(wish);
       Consent proposal = new Consent(ballot, ballot, value.cluster, value.voters);
-      return askAll(quorum, ballot, ACCEPT, Value.from(proposal.lines())).map(proposal);
+      return askAll(quorum, ballot, new Accept(proposal.lines())).map(proposal);
     });
   }
 
@@ -172,10 +178,10 @@ final class Founding {
   }
 
   /** Fails unless all have this ballot as their promise. Completes on the core's thread. */
-  private Future<List<Consent>> askAll(List<String> quorum, String ballot, String topic, Value... arguments) {
-    List<Future<Value>> asked = quorum.stream().map(node -> link.ask(node, topic, arguments)).toList();
+  private Future<List<Consent>> askAll(List<String> quorum, String ballot, Message<List<String>> message) {
+    List<Future<List<String>>> asked = quorum.stream().map(node -> link.ask(node, message)).toList();
     return Future.all(asked).compose(answered -> clock.ask(() -> {
-      List<Consent> all = asked.stream().map(answer -> Consent.of(Fields.of(answer.result()).texts())).toList();
+      List<Consent> all = asked.stream().map(answer -> Consent.of(answer.result())).toList();
       all.forEach(each -> round = Math.max(round, each.round()));
       return all.stream().allMatch(each -> each.promised.equals(ballot)) ? Future.succeededFuture(all)
           : Future.failedFuture(new Unavailable("another host begins the log at the same time; they go on by "
@@ -206,7 +212,7 @@ final class Founding {
   // ---------------------------------------------------------------- this host consents
 
   /** @param list the proposer's {@code --join} */
-  private Future<Value> prepare(String ballot, List<String> quorum, List<String> list) {
+  private Future<List<String>> prepare(String ballot, List<String> quorum, List<String> list) {
     Optional<String> refusal = hasBegun() ? Optional.of("It knows of a log that has begun already; start a host that "
         + "has it, or restart this one if there is none any more")
         : new Founders(leadership.nodeId(), hosts(), members.seeds(), quorum.size()).objection(quorum, list);
@@ -218,12 +224,12 @@ final class Founding {
         : own);
   }
 
-  private Future<Value> accept(Consent proposal) {
+  private Future<List<String>> accept(Consent proposal) {
     return keep(proposal.promised.compareTo(own().promised) >= 0 ? proposal : own);
   }
 
-  private Future<Value> keep(Consent next) {
+  private Future<List<String>> keep(Consent next) {
     own = next;
-    return log.note(Note.FOUNDING, next.lines()).map(Value.from(next.lines()));
+    return log.note(Note.FOUNDING, next.lines()).map(next.lines());
   }
 }

@@ -2,13 +2,12 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.object.Clock;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.HashMap;
@@ -19,27 +18,38 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the leader of a partition does for {@link ClusterBackups}: it holds its log, and keeps a copy open. Timers end
- * both if the node that has asked is gone. Each question begins with the id of a backup and the number of a partition.
- * Runs on the core's thread.
+ * both if the node that has asked is gone. Runs on the core's thread.
  */
 final class HeldCopies {
-  /** Holds the log, and answers with the path and size of each file of the copy. */
-  static final String HOLD = "backup.hold";
-  /** Lets the log go on. Fails unless it has stood still since the hold, at this leader and at any later one. */
-  static final String RELEASE = "backup.release";
-  static final String READ = "backup.read";
-  /** The copy is still needed. */
-  static final String KEEP = "backup.keep";
-  static final String END = "backup.end";
   /** Changes wait for a backup no longer than this. */
   static final long LONGEST_HOLD_MS = 2_000;
   static final long IDLE_MS = 60_000;
   private static final Logger logger = LoggerFactory.getLogger(HeldCopies.class);
 
+  /** Holds the log, and gives the files of the copy. */
+  @Message.Topic("backup.hold")
+  record Hold(String backup, int partition) implements Message<List<JournalCopy.Part>> {
+  }
+
+  /** Lets the log go on. Fails unless it has stood still since the hold, at this leader and at any later one. */
+  @Message.Topic("backup.release")
+  record Release(String backup, int partition) implements Message<Void> {
+  }
+
+  @Message.Topic("backup.read")
+  record Read(String backup, int partition, long offset) implements Message<byte[]> {
+  }
+
+  /** The copy is still needed. */
+  @Message.Topic("backup.keep")
+  record Keep(String backup, int partition) implements Message<Void> {
+  }
+
+  @Message.Topic("backup.end")
+  record End(String backup, int partition) implements Message<Void> {
+  }
+
   private record Key(String backup, int partition) {
-    static Key of(Fields said) {
-      return new Key(said.text(0), (int) said.number(1));
-    }
   }
 
   private final PartitionCores cores;
@@ -49,33 +59,32 @@ final class HeldCopies {
   HeldCopies(PartitionCores cores, NodeLink link, Scheduler clock) {
     this.cores = cores;
     this.clock = clock;
-    link.answer(HOLD, (from, said) -> hold(Key.of(said)));
-    link.answer(RELEASE, (from, said) -> find(said).release().map(Value.none()));
-    link.answer(READ, (from, said) -> find(said).hold.copy().compose(copy -> copy.read(said.number(2)))
-        .map(Value::from));
-    link.answer(KEEP, (from, said) -> {
-      find(said).keep();
-      return Future.succeededFuture(Value.none());
+    link.answer(Hold.class, (from, said) -> hold(new Key(said.backup, said.partition)));
+    link.answer(Release.class, (from, said) -> find(said.backup, said.partition).release());
+    link.answer(Read.class,
+        (from, said) -> find(said.backup, said.partition).hold.copy().compose(copy -> copy.read(said.offset)));
+    link.answer(Keep.class, (from, said) -> {
+      find(said.backup, said.partition).keep();
+      return Future.succeededFuture();
     });
-    link.answer(END, (from, said) -> {
-      end(Key.of(said));
-      return Future.succeededFuture(Value.none());
+    link.answer(End.class, (from, said) -> {
+      end(new Key(said.backup, said.partition));
+      return Future.succeededFuture();
     });
   }
 
-  private Future<Value> hold(Key key) {
+  private Future<List<JournalCopy.Part>> hold(Key key) {
     ReplicatedLog log = key.partition < cores.all().size() ? cores.get(key.partition).copy.log() : null;
     if (log == null || copies.containsKey(key)) {
       throw new Unavailable("it has another leader now");
     }
     Held held = new Held(key, log.hold());
     copies.put(key, held);
-    return held.hold.copy().map(copy -> Value.from(copy.parts().stream()
-        .map(part -> List.of(part.path(), part.bytes())).toList()));
+    return held.hold.copy().map(JournalCopy::parts);
   }
 
-  private Held find(Fields said) {
-    Held held = copies.get(Key.of(said));
+  private Held find(String backup, int partition) {
+    Held held = copies.get(new Key(backup, partition));
     if (held == null) {
       throw new BadArguments("its host has ended the backup");
     }

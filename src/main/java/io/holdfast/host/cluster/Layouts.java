@@ -1,9 +1,11 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -13,31 +15,31 @@ import java.util.function.Predicate;
  * pass it on. Changed on the core's thread; any thread may read.
  */
 final class Layouts {
-  private static final String EXCHANGE = "layout.exchange";
-
   private final NodeLink link;
   private final Peers peers;
+  private final Predicate<String> hasClass;
+  private final BiConsumer<PartitionLayout, Runnable> change;
   private volatile PartitionLayout current = PartitionLayout.UNDIVIDED;
   private volatile Predicate<String> beingDecided = name -> false;
-  private volatile Predicate<String> hasClass = type -> false;
-  private BiConsumer<PartitionLayout, Runnable> change;
 
-  Layouts(NodeLink link, Peers peers) {
-    this.link = link;
-    this.peers = peers;
-    link.answer(EXCHANGE, (from, said) -> {
-      adopt(PartitionLayout.of(said.get(0)));
-      return Future.succeededFuture(current.toValue());
-    });
+  /** Each side says its layout. */
+  @Message.Topic("layout.exchange")
+  private record Exchange(Value layout) implements Message<Value> {
   }
 
   /**
-   * @param classes whether this node has the class of a type of actors
-   * @param adopter gets each new version, and runs the task that makes it the current one
+   * @param hasClass whether this node has the class of a type of actors
+   * @param change gets each new version, and runs the task that makes it the current one
    */
-  void connect(Predicate<String> classes, BiConsumer<PartitionLayout, Runnable> adopter) {
-    hasClass = classes;
-    change = adopter;
+  Layouts(NodeLink link, Peers peers, Predicate<String> hasClass, BiConsumer<PartitionLayout, Runnable> change) {
+    this.link = link;
+    this.peers = peers;
+    this.hasClass = hasClass;
+    this.change = change;
+    link.answer(Exchange.class, (from, said) -> {
+      adopt(PartitionLayout.of(said.layout));
+      return Future.succeededFuture(current.toValue());
+    });
   }
 
   PartitionLayout current() {
@@ -73,7 +75,7 @@ final class Layouts {
   }
 
   private Future<?> exchange(String node) {
-    return link.ask(node, EXCHANGE, current.toValue()).onSuccess(its -> adopt(PartitionLayout.of(its)));
+    return link.ask(node, new Exchange(current.toValue())).onSuccess(its -> adopt(PartitionLayout.of(its)));
   }
 
   void met(String node, Peer said) {

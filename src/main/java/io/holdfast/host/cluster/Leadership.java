@@ -29,11 +29,6 @@ final class Leadership {
     return partition;
   }
 
-  /** What a topic of the link is called in this partition. */
-  String topic(String name) {
-    return partition == 0 ? name : name + "@" + partition;
-  }
-
   Role role() {
     return role;
   }

@@ -23,7 +23,7 @@ final class OwnCopy {
 
   private final int partition;
   private final ReplicatedLog first; // null if this node cannot vote
-  private final ClusterDirectory.Parts local;
+  private final LocalParts local;
   private final Layouts layouts;
   private final Scheduler clock;
   private volatile ReplicatedLog log; // null while it has no copy
@@ -31,7 +31,7 @@ final class OwnCopy {
   private volatile String reported;
   private volatile Future<?> lastChange = Future.succeededFuture();
 
-  OwnCopy(int partition, ReplicatedLog first, ClusterDirectory.Parts local, Layouts layouts, Scheduler clock) {
+  OwnCopy(int partition, ReplicatedLog first, LocalParts local, Layouts layouts, Scheduler clock) {
     this.partition = partition;
     this.first = first;
     this.local = local;
@@ -79,7 +79,7 @@ final class OwnCopy {
     } else if (failure != null) {
       return Future.failedFuture(new Unavailable("this host takes no copy: " + failure));
     }
-    String voter = founders.isEmpty() ? VoterIds.ofCopy(first.id(), partition, local.ids().get().substring(0, 8))
+    String voter = founders.isEmpty() ? VoterIds.ofCopy(first.id(), partition, local.newId().substring(0, 8))
         : VoterIds.ofFounder(first.id(), partition);
     return first.openPartition(partition, layouts.current().cluster(), voter)
         .compose(opened -> opened.start(replicaOf(opened)).map(opened))

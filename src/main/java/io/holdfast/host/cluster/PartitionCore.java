@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
@@ -13,11 +14,9 @@ import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.model.Call;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PartitionCore implements PartitionEvents {
   private static final Logger logger = LoggerFactory.getLogger(PartitionCore.class);
-  private static final String SERVES = "owner.decides";
   /** After so many looks, a leader that cannot store changes tries to hand over again. */
   private static final int LOOKS_TO_RELIEVE = 2;
 
@@ -40,19 +38,23 @@ final class PartitionCore implements PartitionEvents {
   final Voters voters;
   final Succession succession;
   private final Node node;
-  private final ClusterDirectory.Parts local;
-  private Supplier<Optional<Term>> ownTerm;
-  private volatile Consumer<String> askAbout = session -> { };
+  private final LocalParts local;
   private volatile boolean hasFullFollower;
 
   /**
    * What all partitions of a node have in common.
    *
    * @param first the log of partition 0; null if this node cannot vote
+   * @param oldest stands in for its elections; null if this node can vote
    * @param routeAgain has this node route a call anew
    */
-  record Node(ReplicatedLog first, NodeLink link, Peers peers, Layouts layouts, Scheduler clock,
-      ClusterDirectory.Parts local, ClassCheck classes, Consumer<Call> routeAgain) {
+  record Node(ReplicatedLog first, OldestLeads oldest, NodeLink link, Peers peers, Layouts layouts, Scheduler clock,
+      LocalParts local, ClassCheck classes, Consumer<Call> routeAgain) {
+  }
+
+  /** See {@link #whenLed}. */
+  @Message.Topic("owner.decides")
+  private record Serves() implements Message<Void> {
   }
 
   PartitionCore(Leadership leadership, Node node) {
@@ -61,25 +63,21 @@ final class PartitionCore implements PartitionEvents {
     index = leadership.partition();
     local = node.local;
     copy = new OwnCopy(index, node.first, local, node.layouts, node.clock);
-    ownTerm = () -> Optional.ofNullable(copy.log()).flatMap(ReplicatedLog::ownTerm);
     places = new ObjectPlaces(leadership.nodeId(), node.peers::mayBeThere);
     forwarder = new Forwarder(leadership, node.link, places, node.clock, node.layouts, node.routeAgain,
         this::whyNoLeader);
-    names = new ClusterNames(leadership, forwarder, node.link, places, local.objects(), node.layouts);
+    names = new ClusterNames(leadership, forwarder, node.link, places, local, node.layouts);
     voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
     succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock,
-        this::betterLeader);
-    node.link.answer(leadership.topic(SERVES), (from, said) -> leads() ? Future.succeededFuture(Value.none())
+        this::betterLeader, this::introduceSessions);
+    node.link.answer(index, Serves.class, (from, said) -> leads() ? Future.succeededFuture()
         : Future.failedFuture(NodeLink.ELSEWHERE));
   }
 
-  /** For a cluster without a log, whose terms come from elsewhere. */
-  void electedBy(Supplier<Optional<Term>> terms) {
-    ownTerm = terms;
-  }
-
-  void asksAboutSessionsBy(Consumer<String> ask) {
-    askAbout = ask;
+  private void introduceSessions(String leader, boolean hasNoLog) {
+    if (index == 0) {
+      local.sessions().introduce(leader, hasNoLog);
+    }
   }
 
   boolean leads() {
@@ -90,7 +88,9 @@ final class PartitionCore implements PartitionEvents {
 
   @Override
   public void elected(long restoredMs) {
-    ownTerm.get().ifPresent(term -> node.clock.run(() -> succession.takeOver(term, restoredMs)));
+    Optional<Term> own = node.oldest != null ? node.oldest.ownTerm()
+        : Optional.ofNullable(copy.log()).flatMap(ReplicatedLog::ownTerm);
+    own.ifPresent(term -> node.clock.run(() -> succession.takeOver(term, restoredMs)));
   }
 
   @Override
@@ -106,11 +106,6 @@ final class PartitionCore implements PartitionEvents {
   @Override
   public void layoutRead(PartitionLayout layout) {
     node.clock.run(() -> node.layouts.adopt(layout));
-  }
-
-  @Override
-  public void askAbout(String session) {
-    askAbout.accept(session);
   }
 
   @Override
@@ -169,7 +164,7 @@ final class PartitionCore implements PartitionEvents {
 
   /** Completes when a host runs its calls. The one that has the votes still reads the log and meets the others. */
   Future<Void> whenLed() {
-    return forwarder.ask(SERVES).mapEmpty();
+    return forwarder.ask(new Serves());
   }
 
   /** What this node says of its copy; empty if it has none. On any thread. */

@@ -136,7 +136,7 @@ final class PartitionCores implements Peers.Own {
     }
     return new Share(layout.version(), true, all.stream().noneMatch(core -> core.copy.isChanging()),
         takesWork() && !(hasFormerBalancer() && node.classes().isOutdone()), // it would give this host leads
-        node.local().isShortOfMemory().getAsBoolean(),
+        node.local().isShortOfMemory(),
         all.stream().filter(core -> receiver.equals(core.leadership.leader())).map(core -> core.index).toList(),
         all.stream().flatMap(core -> core.described().stream()).toList());
   }

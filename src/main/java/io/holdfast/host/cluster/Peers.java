@@ -2,6 +2,7 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
@@ -9,7 +10,6 @@ import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +36,8 @@ import org.slf4j.LoggerFactory;
 final class Peers {
   static final long LOOK_EVERY_MS = 500;
   /** A node is asked again after so many looks: it may have got a vote, and the cluster may have lost its address. */
-  static final int LOOKS_TO_REFRESH = 6;
+  private static final int LOOKS_TO_REFRESH = 6;
   private static final Logger logger = LoggerFactory.getLogger(Peers.class);
-  private static final String HELLO = "node.hello";
-  private static final String GOODBYE = "node.goodbye";
   /** How long a node waits for the others to hear that it leaves, or who the next leader is. */
   private static final long ANNOUNCEMENT_MS = 300;
   private static final long GREETINGS_MS = 1_000;
@@ -87,14 +86,25 @@ final class Peers {
   private final Map<String, Integer> foundAt = new HashMap<>(); // in looks
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
-  private Listener listener;
-  private Own own;
+  private final Listener listener;
+  private final Supplier<Own> own;
   private volatile int looks;
   private List<?> told = List.of(); // what the others know of this host
   private volatile String refusal; // why this host may not take part; null if it may
 
+  /** Each side says what it is, as a {@link Peer}. */
+  @Message.Topic("node.hello")
+  private record Hello(DictValue peer) implements Message<DictValue> {
+  }
+
+  @Message.Topic("node.goodbye")
+  private record Goodbye() implements Message<Void> {
+  }
+
   Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
-      Scheduler clock) {
+      Scheduler clock, Listener listener, Supplier<Own> own) {
+    this.listener = listener;
+    this.own = own;
     this.leadership = leadership;
     this.link = link;
     this.members = members;
@@ -102,33 +112,27 @@ final class Peers {
     this.log = log;
     this.clock = clock;
     nodeId = leadership.nodeId();
-  }
-
-  /** To be called before the link is opened. */
-  void tell(Listener next, Own partitions) {
-    own = partitions;
-    listener = next;
-    link.answer(GOODBYE, (from, said) -> {
+    link.answer(Goodbye.class, (from, said) -> {
       clock.run(() -> left(from)); // after this answer
-      return Future.succeededFuture(Value.none());
+      return Future.succeededFuture();
     });
-    link.answer(HELLO, (from, said) -> {
+    link.answer(Hello.class, (from, said) -> {
       if (leadership.role() instanceof Role.Stopped) {
         return Future.failedFuture(new Unavailable("this node has left the cluster"));
       }
-      met(from, Peer.of((DictValue) said.get(0)));
+      met(from, Peer.of(said.peer));
       return Future.succeededFuture(self(from).toValue());
     });
   }
 
   /** Tells the others that this node has stopped, because it is found for as long as its Vert.x lives. */
   Future<Void> sayGoodbye() {
-    return announce(others(), GOODBYE);
+    return announce(others(), 0, new Goodbye());
   }
 
   /** Completes when these nodes have heard it, but does not wait long for that. */
-  Future<Void> announce(List<String> to, String topic, Value... arguments) {
-    return clock.atMost(ANNOUNCEMENT_MS, Future.join(to.stream().map(node -> link.ask(node, topic, arguments))
+  Future<Void> announce(List<String> to, int partition, Message<?> news) {
+    return clock.atMost(ANNOUNCEMENT_MS, Future.join(to.stream().map(node -> link.ask(node, partition, news))
         .toList()));
   }
 
@@ -136,8 +140,8 @@ final class Peers {
 
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
-    List<?> news = List.of(problem(), own.share(nodeId).news(), own.takesWork(), own.hasStarted(),
-        own.classes());
+    List<?> news = List.of(problem(), own.get().share(nodeId).news(), own.get().takesWork(), own.get().hasStarted(),
+        own.get().classes());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));
@@ -184,7 +188,7 @@ final class Peers {
 
   /** Asks the node what it is now. */
   Future<Peer> hello(String node) {
-    return link.ask(node, HELLO, self(node).toValue()).map(said -> met(node, Peer.of((DictValue) said)));
+    return link.ask(node, new Hello(self(node).toValue())).map(said -> met(node, Peer.of(said)));
   }
 
   /** Returns what it has said. */
@@ -277,7 +281,7 @@ final class Peers {
   }
 
   private Peer self(String receiver) {
-    Share share = own.share(receiver);
+    Share share = own.get().share(receiver);
     String leader = Objects.requireNonNullElse(leadership.leader(), "");
     String address = members.ownAddress();
     int latest = Protocol.OWN.latest();
@@ -286,16 +290,17 @@ final class Peers {
             false, false, false, HostClasses.UNKNOWN, share)
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), true, own.takesWork(), standsIn(share), own.classes(), share);
+            problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share);
   }
 
   private boolean standsIn(Share share) {
-    return !own.hasStarted() && (share.isMember() || !log.hasVoted() && log.note(ReplicatedLog.Note.SPARE).isEmpty());
+    return !own.get().hasStarted()
+        && (share.isMember() || !log.hasVoted() && log.note(ReplicatedLog.Note.SPARE).isEmpty());
   }
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   Optional<String> problem() {
-    return own.problem();
+    return own.get().problem();
   }
 
   /** See {@link Membership#problem}. */

@@ -3,7 +3,7 @@ package io.holdfast.host.cluster;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.host.link.Fields;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.PartitionEvents;
@@ -11,7 +11,6 @@ import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -34,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Succession {
   private static final Logger logger = LoggerFactory.getLogger(Succession.class);
-  private static final String LEADS = "owner";
   /** In place of the id of the cluster's log. */
   private static final String NO_LOG = "";
   /** How long a new leader waits for the other nodes to say what they have. */
@@ -57,6 +55,7 @@ final class Succession {
   private final ClusterNames names;
   private final Scheduler clock;
   private final Supplier<Optional<String>> betterLeader;
+  private final BiConsumer<String, Boolean> beforeCalls;
   private final Set<String> untold = new HashSet<>(); // nodes that will be told again that this one leads
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
@@ -64,12 +63,20 @@ final class Succession {
   private long latestTerm; // of a log
   private long yieldAgainMs = Long.MIN_VALUE;
   private Runnable whenLeading = () -> { };
-  private BiConsumer<String, Boolean> beforeFollowing = (leader, hasNoLog) -> { };
-  private Runnable whenLed = () -> { };
 
-  /** @param betterLeader gives a voter that can run objects which this host cannot */
+  /** The sender was elected. Gives the names of the objects in the memory of the receiver. */
+  @Message.Topic("owner")
+  private record Leads(long term, String cluster) implements Message<List<String>> {
+  }
+
+  /**
+   * @param betterLeader gives a voter that can run objects which this host cannot
+   * @param beforeCalls gets each new leader, also this node, before any call goes there; and whether it has no log
+   */
   Succession(Leadership leadership, OwnCopy copy, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
-      ClusterNames names, Scheduler clock, Supplier<Optional<String>> betterLeader) {
+      ClusterNames names, Scheduler clock, Supplier<Optional<String>> betterLeader,
+      BiConsumer<String, Boolean> beforeCalls) {
+    this.beforeCalls = beforeCalls;
     this.betterLeader = betterLeader;
     this.leadership = leadership;
     this.copy = copy;
@@ -79,7 +86,7 @@ final class Succession {
     this.forwarder = forwarder;
     this.names = names;
     this.clock = clock;
-    link.answer(leadership.topic(LEADS), (from, said) -> follow(from, said.number(0), said.text(1)));
+    link.answer(leadership.partition(), Leads.class, (from, said) -> follow(from, said.term, said.cluster));
   }
 
   /** Callable from any thread. */
@@ -98,16 +105,6 @@ final class Succession {
     remind();
   }
 
-  /** @param task gets each new leader before any call goes there, and whether it has no log */
-  void beforeFollowing(BiConsumer<String, Boolean> task) {
-    beforeFollowing = task;
-  }
-
-  /** Runs the task whenever calls begin to go to a leader, be it this node or another. */
-  void whenLed(Runnable task) {
-    whenLed = task;
-  }
-
   /** Runs the task of {@link #whenLeading} now, if this node leads. */
   void remind() {
     if (leadership.serving() != null) {
@@ -123,6 +120,8 @@ final class Succession {
       return;
     }
     leadership.takeOver(term);
+    forwarder.recall();
+    beforeCalls.accept(leadership.nodeId(), copy.log() == null);
     discarded = Promise.promise();
     latestTerm = Math.max(latestTerm, term.number());
     voters.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
@@ -162,31 +161,28 @@ final class Succession {
     return leadership.partition() == 0 || said.share().layout() > 0;
   }
 
+  /** Repeated if a message is lost: the node may follow this one already, and then nothing else has it answer. */
   private Future<Void> introduce(String node, long term) {
     return tell(node, term).onFailure(e -> clock.run(() -> {
       if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
         logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
             : "leader of partition " + leadership.partition(), e.getMessage());
       }
+      if (isLost(e) && untold.add(node)) {
+        forwarder.insistAfter(e, () -> tell(node, latestTerm), failure -> isLost(failure)
+            && leadership.keeping() != null && peers.all().containsKey(node)).onComplete(over -> untold.remove(node));
+      }
     }));
   }
 
-  /** Repeated if a message is lost: the node may follow this one already, and then nothing else has it answer. */
-  private Future<Void> tell(String node, long term) {
-    ReplicatedLog log = copy.log();
-    return link.ask(node, leadership.topic(LEADS), Value.of(term), Value.of(log == null ? NO_LOG : log.cluster()))
-        .onSuccess(inMemory -> names.areAt(node, Fields.of(inMemory).texts())).onFailure(e -> clock.run(() -> {
-          if ((e instanceof Unknown || e instanceof Unavailable) && untold.add(node)) {
-            clock.after(INTRODUCTIONS_MS, () -> tellAgain(node));
-          }
-        })).mapEmpty();
+  private static boolean isLost(Throwable failure) {
+    return failure instanceof Unknown || failure instanceof Unavailable;
   }
 
-  private void tellAgain(String node) {
-    untold.remove(node);
-    if (leadership.keeping() != null && peers.all().containsKey(node)) {
-      tell(node, latestTerm);
-    }
+  private Future<Void> tell(String node, long term) {
+    ReplicatedLog log = copy.log();
+    return link.ask(node, leadership.partition(), new Leads(term, log == null ? NO_LOG : log.cluster()))
+        .onSuccess(inMemory -> names.areAt(node, inMemory)).mapEmpty();
   }
 
   /** Hands over if another voter has classes that this host lacks, also before the first call. Returns whether. */
@@ -228,8 +224,7 @@ final class Succession {
     }
   }
 
-  /** Answers the names of the objects that this node has in its memory. */
-  private Future<Value> follow(String leader, long term, String cluster) {
+  private Future<List<String>> follow(String leader, long term, String cluster) {
     boolean hasLog = !cluster.equals(NO_LOG);
     // Without a log, terms say nothing; the oldest host asks until all agree.
     if (hasLog ? term < latestTerm : leadership.isElected()) {
@@ -240,7 +235,7 @@ final class Succession {
       return Future.failedFuture(new Denied(foreign.get()));
     }
     latestTerm = hasLog ? term : 0;
-    beforeFollowing.accept(leader, !hasLog);
+    beforeCalls.accept(leader, !hasLog);
     if (discarded == null) {
       leaderIs(leader, () -> leadership.follow(leader));
     } else { // new calls of its clients must not overtake those that its objects still have to return
@@ -252,14 +247,13 @@ final class Succession {
         }
       });
     }
-    return Future.succeededFuture(Value.from(names.inMemory()));
+    return Future.succeededFuture(names.inMemory());
   }
 
   private void leaderIs(String node, Runnable changeRole) {
     forwarder.changeLeader(node, changeRole);
     if (node.equals(leadership.leader())) {
       latestLeader = node;
-      whenLed.run();
     }
   }
 }

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** The status of a cluster with partitions: what is stopped now, and which loss of hosts would stop more. */
 final class Survival {
+  static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
+  /** Without a quorum, the voters cannot be changed, so nothing that is done to the running cluster helps. */
+  static final String RESCUE = "If they cannot come back, follow 'The quorum is lost for good' in docs/running.md.";
   /** Of losses and of tags: the status must fit a frame. */
   static final int MOST_LISTED = 1_000;
   /** Larger sets of hosts are too many to go through. */
@@ -68,7 +71,7 @@ final class Survival {
     return Stream.of(
         sentence(withoutQuorum, "has", "have", " no quorum, so calls of " + (withoutQuorum.size() == 1 ? "its"
             : "their") + " objects wait or fail" + (withoutQuorum.contains(0) ? ", and no session can begin" : "")
-            + ": start the missing hosts, or check the network. " + ClusterControl.RESCUE),
+            + ": start the missing hosts, or check the network. " + RESCUE),
         sentence(stoppedOnes(one -> !begins(one) && one.spare() >= 0), "has", "have",
             " no leader now; try again in a moment."),
         sentence(stoppedOnes(this::begins), "has", "have",
@@ -113,7 +116,7 @@ final class Survival {
   private String ill() {
     return hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst()
         .map(host -> "Host " + shown(host.id()) + " cannot keep all its copies now, because " + problems.get(host.id())
-            + ". There, " + ClusterControl.HELP + ".").orElse("");
+            + ". There, " + HELP + ".").orElse("");
   }
 
   private String emptied() {

@@ -1,13 +1,13 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
 /** Who votes in one partition, and how its leader changes that. Runs on the core's thread, unless a method says so. */
 final class Voters {
   private static final Logger logger = LoggerFactory.getLogger(Voters.class);
-  private static final String VOTE = "node.vote";
-  private static final String LEAVE = "node.leave";
-  private static final String NEXT = "node.next";
 
   private final OwnCopy copy;
   private final Peers peers;
@@ -36,25 +33,39 @@ final class Voters {
   private final Scheduler clock;
   private Future<Void> lastChange = Future.succeededFuture();
 
+  /** See {@link #askToVote}. */
+  @Message.Topic("node.vote")
+  private record Vote(String cluster, List<String> voters) implements Message<String> {
+  }
+
+  /** See {@link #dismiss}. Gives the {@link Peer} that has left. */
+  @Message.Topic("node.leave")
+  private record Leave(long term) implements Message<Value> {
+  }
+
+  /** See {@link #handOver}. */
+  @Message.Topic("node.next")
+  private record Next(String voter, long term) implements Message<Void> {
+  }
+
   Voters(OwnCopy copy, Peers peers, NodeLink link, Leadership leadership, Layouts layouts, Scheduler clock) {
     this.copy = copy;
     this.peers = peers;
     this.link = link;
     this.leadership = leadership;
     this.clock = clock;
-    link.answer(leadership.topic(VOTE), (from, said) -> {
-      List<String> voters = said.list(1).texts();
+    link.answer(leadership.partition(), Vote.class, (from, said) -> {
       Optional<String> refusal = !peers.self().canVote() ? Optional.of("this node has no journal, so it cannot vote")
-          : leadership.partition() > 0 && !voters.isEmpty() && layouts.current().founders().isEmpty()
-              ? Optional.of("this log has begun already") : peers.refusal(said.text(0));
+          : leadership.partition() > 0 && !said.voters.isEmpty() && layouts.current().founders().isEmpty()
+              ? Optional.of("this log has begun already") : peers.refusal(said.cluster);
       return refusal.isPresent() ? Future.failedFuture(new Denied(refusal.get()))
-          : copy.vote(said.text(0), voters).map(Value::of);
+          : copy.vote(said.cluster, said.voters);
     });
-    link.answer(leadership.topic(LEAVE), (from, said) -> copy.leave(said.number(0))
-        .map(left -> peers.self().toValue()));
-    link.answer(leadership.topic(NEXT), (from, said) -> {
-      Optional.ofNullable(copy.log()).ifPresent(log -> log.allow(said.text(0), said.number(1)));
-      return Future.succeededFuture(Value.none());
+    link.answer(leadership.partition(), Leave.class,
+        (from, said) -> copy.leave(said.term).map(left -> peers.self().toValue()));
+    link.answer(leadership.partition(), Next.class, (from, said) -> {
+      Optional.ofNullable(copy.log()).ifPresent(log -> log.allow(said.voter, said.term));
+      return Future.succeededFuture();
     });
   }
 
@@ -112,8 +123,8 @@ final class Voters {
     ReplicatedLog log = copy.log();
     long term = log.endLease();
     log.allow(next, term);
-    return peers.announce(ids().stream().flatMap(id -> peers.nodeOf(id).stream()).toList(), leadership.topic(NEXT),
-        Value.of(next), Value.of(term)).compose(told -> log.handOver(next));
+    return peers.announce(ids().stream().flatMap(id -> peers.nodeOf(id).stream()).toList(), leadership.partition(),
+        new Next(next, term)).compose(told -> log.handOver(next));
   }
 
   /** All voters must read what is written from now on, also those that are away: they may come back as they were. */
@@ -144,8 +155,8 @@ final class Voters {
   }
 
   /** Has that node begin the log with these voters, or wait for the leader if there are none. Gives its name. */
-  Future<Value> askToVote(String node, String cluster, List<String> voters) {
-    return link.ask(node, leadership.topic(VOTE), Value.of(cluster), Value.from(voters));
+  Future<String> askToVote(String node, String cluster, List<String> voters) {
+    return link.ask(node, leadership.partition(), new Vote(cluster, voters));
   }
 
   /** A {@link #change}. Fails unless this host leads. */
@@ -160,7 +171,7 @@ final class Voters {
       return Future.succeededFuture();
     }
     return askToVote(node, copy.log().cluster(), List.of()).compose(name -> {
-      voters.add(name instanceof StringValue own ? own.value() : said.voter()); // version 0.2 does not say it
+      voters.add(name != null ? name : said.voter()); // version 0.2 does not say it
       return setVoters(voters);
     });
   }
@@ -190,7 +201,7 @@ final class Voters {
   Future<Void> dismiss(String node) {
     ReplicatedLog log = copy.log();
     long term = log.term();
-    return log.confirmRead().compose(leads -> link.ask(node, leadership.topic(LEAVE), Value.of(term)))
+    return log.confirmRead().compose(leads -> link.ask(node, leadership.partition(), new Leave(term)))
         .compose(left -> peers.hello(node)).mapEmpty();
   }
 

@@ -11,6 +11,7 @@ import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,10 +45,8 @@ public final class NodeLink {
   /** The same, of a node that has begun to run the call as the leader. */
   public static final HoldfastException DEPOSED = new Unknown("the call may have run: this node has stepped down");
 
-  /** What one node's machinery can ask another's. */
-  public interface Topic {
-    /** @param from the node that asks */
-    Future<Value> answer(String from, Fields arguments);
+  private interface Topic {
+    Future<Value> answer(String from, List<Value> arguments);
   }
 
   private final Transport transport;
@@ -69,9 +68,15 @@ public final class NodeLink {
     this.clock = clock;
   }
 
-  /** Answers questions on that topic. Until then, they fail. */
-  public void answer(String name, Topic topic) {
-    topics.put(name, topic);
+  /** Answers the messages of that kind. Until then, they fail. */
+  public <M extends Message<A>, A> void answer(Class<M> kind, Message.Handler<M, A> handler) {
+    answer(0, kind, handler);
+  }
+
+  /** The same for those about that partition. */
+  public <M extends Message<A>, A> void answer(int partition, Class<M> kind, Message.Handler<M, A> handler) {
+    topics.put(MessageCodec.topic(kind, partition),
+        (from, arguments) -> handler.answer(from, MessageCodec.read(kind, arguments)).map(MessageCodec::write));
   }
 
   /**
@@ -122,13 +127,19 @@ public final class NodeLink {
     }
   }
 
-  /** Asks another node's machinery, by a call of the host whose operation is the topic. Fails as calls do. */
-  public Future<Value> ask(String node, String topic, Value... arguments) {
-    Question call = new Question(topic, arguments);
+  /** Sends the message once. Fails as calls do. */
+  public <A> Future<A> ask(String node, Message<A> message) {
+    return ask(node, 0, message);
+  }
+
+  /** The same for one about that partition. */
+  public <A> Future<A> ask(String node, int partition, Message<A> message) {
+    Question<A> call = new Question<>(partition, message);
+    Future<A> reply = call.reply();
     if (!node.equals(nodeId) || !answerHere(call)) {
       forward(node, call, failing(call));
     }
-    return call.answer();
+    return reply;
   }
 
   /** The call ends when there is no answer. */
@@ -144,11 +155,6 @@ public final class NodeLink {
         call.fail(mayHaveRun ? new Unknown(why) : new Unavailable(why));
       }
     };
-  }
-
-  /** Whether the node belongs to the cluster, as far as this one knows. */
-  public boolean isMember(String node) {
-    return isMember.test(node);
   }
 
   /** Whether the node has answered anything since this was last asked. */
@@ -228,7 +234,7 @@ public final class NodeLink {
   private static void answer(String from, Call call, Topic topic) {
     Arguments arguments = call.arguments();
     try {
-      topic.answer(from, new Fields(IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList()))
+      topic.answer(from, IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList())
           .onSuccess(call::succeed).onFailure(e -> {
             if (e == ELSEWHERE && call instanceof NodeCall remote) {
               remote.moved(false);

@@ -1,9 +1,11 @@
 package io.holdfast.host.link;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.Clock;
 import io.micrometer.core.instrument.Timer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -20,11 +22,30 @@ public interface Scheduler extends Clock {
   /** Whether the caller is on the thread. */
   boolean isCurrent();
 
-  /** Runs the task on the thread, and gives its outcome. */
+  /** Runs the task on the thread, and gives its outcome. Fails if the thread has ended. */
   default <T> Future<T> ask(Supplier<Future<T>> task) {
     Promise<T> done = Promise.promise();
-    run(() -> Future.succeededFuture().compose(now -> task.get()).onComplete(done));
+    try {
+      run(() -> Future.succeededFuture().compose(now -> task.get()).onComplete(done));
+    } catch (RejectedExecutionException ended) {
+      done.fail(new Unavailable("this Vert.x instance is closed; use another"));
+    }
     return done.future();
+  }
+
+  /** The message of a failed assertion. A future would swallow its error, so the thread throws one, too. */
+  default String defect(String what) {
+    AssertionError error = new AssertionError(what);
+    run(() -> {
+      throw error;
+    });
+    return what;
+  }
+
+  /** The same outcome, on the thread. */
+  default <T> Future<T> here(Future<T> elsewhere) {
+    return elsewhere.isComplete() && isCurrent() ? elsewhere
+        : Future.future(done -> elsewhere.onComplete(outcome -> ask(() -> elsewhere.onComplete(done))));
   }
 
   /** Waits for the future, whatever its outcome, but no longer than that. If it has waited, it is on the thread. */

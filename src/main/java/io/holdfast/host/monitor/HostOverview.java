@@ -8,17 +8,18 @@ import io.holdfast.host.HostOperations.EndedSession;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
-import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.RecordShape;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectsInUse;
+import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UsedObject;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.History;
@@ -28,8 +29,6 @@ import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.OverviewBuilder;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
@@ -65,11 +64,8 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class HostOverview {
   private static final Logger log = LoggerFactory.getLogger(HostOverview.class);
-  private static final String VIEW = "overview.view";
   private static final Pattern LOCAL = Pattern.compile(
       "(?:127\\.0\\.0\\.1|\\[?(?:::1|0:0:0:0:0:0:0:1)(?:%\\w+)?]?):(\\d+)");
-  private static final String END = "overview.end";
-  private static final String CLASSES = "overview.classes";
   private static final RecordShape VIEWS = new RecordShape(NodeView.class);
   private static final RecordShape OVERVIEW = new RecordShape(Overview.class);
   /** In bytes of JSON. */
@@ -90,7 +86,8 @@ public final class HostOverview {
   private final ObjectsInUse inUse;
   private final LocalObjects objects;
   private final HostedActors actors;
-  private final SessionTable sessions;
+  private final Connections sessions;
+  private final SessionLedger ledger;
   private final CallRates rates;
   private final Supplier<String> refusal;
   private final LargestObjects largest;
@@ -98,10 +95,25 @@ public final class HostOverview {
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
   private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
 
+  /** Gives a {@link NodeView}. */
+  @Message.Topic("overview.view")
+  private record View() implements Message<Value> {
+  }
+
+  /** Gives {@link HostedActors#problems}. */
+  @Message.Topic("overview.classes")
+  private record Classes() implements Message<List<String>> {
+  }
+
+  @Message.Topic("overview.end")
+  private record End(String client, String by) implements Message<Void> {
+  }
+
   /** @param refusal says why calls that write are refused now; null if they are not */
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
-      LocalObjects objects, HostedActors actors, SessionTable sessions, CallRates rates, Supplier<String> refusal,
-      LargestObjects largest) {
+      LocalObjects objects, HostedActors actors, Connections sessions, SessionLedger ledger, CallRates rates,
+      Supplier<String> refusal, LargestObjects largest) {
+    this.ledger = ledger;
     this.largest = largest;
     this.actors = actors;
     this.vertx = vertx;
@@ -113,14 +125,9 @@ public final class HostOverview {
     this.sessions = sessions;
     this.rates = rates;
     this.refusal = refusal;
-    directory.answer(VIEW, (from, arguments) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
-    directory.answer(CLASSES, (from, arguments) -> Future.succeededFuture(Value.from(actors.problems())));
-    directory.answer(END, (from, arguments) -> endHere(arguments.text(0), arguments.text(1))
-        .map(Value.none()));
-  }
-
-  private static String text(Value value) {
-    return ((StringValue) value).value();
+    directory.answer(View.class, (from, said) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
+    directory.answer(Classes.class, (from, said) -> Future.succeededFuture(actors.problems()));
+    directory.answer(End.class, (from, said) -> endHere(said.client, said.by));
   }
 
   // ---------------------------------------------------------------- what each host knows
@@ -136,7 +143,7 @@ public final class HostOverview {
 
   /** Asks once for each client of this machine that did not say which program it is. */
   private synchronized void namePrograms() {
-    List<Session> here = sessions.all().filter(Session::isAttachedHere).toList();
+    List<Session> here = sessions.attachedHere().toList();
     unnamed.retainAll(here.stream().map(Session::id).toList());
     Map<Integer, Session> ports = new HashMap<>();
     for (Session session : here) {
@@ -158,7 +165,7 @@ public final class HostOverview {
     // an object may be found twice, when others leave during the look
     Map<String, InUse> found = new LinkedHashMap<>();
     looks.stream().filter(Future::succeeded).flatMap(look -> look.result().stream())
-        .forEach(object -> found.put(object.name(), object.shown(sessions)));
+        .forEach(object -> found.put(object.name(), object.shown(ledger)));
     Runtime jvm = Runtime.getRuntime();
     String node = directory.nodeId();
     Overview.Node itself = new Overview.Node(node, cluster().map(ClusterControl::address).orElse(""),
@@ -217,17 +224,14 @@ public final class HostOverview {
   /** The clients that are connected here; at the owner of a cluster also those that are not connected. */
   private List<Client> clients() {
     long nowMs = clock.nowMs();
-    boolean whole = directory.decides();
-    return sessions.all().filter(session -> {
-      Session.Attachment client = session.attachment();
-      return client == null ? whole : session.isAttachedHere() && client.isInUse();
-    })
+    return sessions.all().filter(session -> session.state() instanceof Session.Connected now
+        ? now.attachment().isInUse() : session.state() instanceof Session.Leased)
         .map(session -> {
           ClientInfo info = session.client();
-          boolean connected = session.isAttachedHere();
+          boolean connected = session.attachment() != null;
           return new Client(ClientId.of(session.id()), info.name(), info.language(), connected ? info.address() : "",
               session.user(), connected ? directory.nodeId() : "", info.oneTask(), nowMs - session.openedMs(),
-              nowMs - session.lastCallMs(), 0, 0, session.calls());
+              nowMs - session.lastCallMs(), 0, 0, sessions.calls(session));
         }).toList();
   }
 
@@ -240,9 +244,7 @@ public final class HostOverview {
   }
 
   private Future<NodeView> of(String node) {
-    Question question = new Question(VIEW);
-    directory.forward(node, question);
-    return question.answer().map(view -> (NodeView) VIEWS.toJava(view))
+    return directory.ask(node, new View()).map(view -> (NodeView) VIEWS.toJava(view))
         .timeout(LONGEST_ANSWER_MS, TimeUnit.MILLISECONDS).otherwise(e -> new NodeView(new Overview.Node(node, "",
             false, 0, 0, false, "it does not answer: " + e.getMessage()), 0, 0, List.of(), List.of(), List.of()));
   }
@@ -284,10 +286,7 @@ public final class HostOverview {
     if (leader.equals(directory.nodeId())) {
       return Future.succeededFuture(actors.problems());
     }
-    Question question = new Question(CLASSES);
-    directory.forward(leader, question);
-    return question.answer().map(said -> ((ListValue) said).items().stream().map(HostOverview::text).toList())
-        .timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
+    return directory.ask(leader, new Classes()).timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
   }
 
   /** @param after the {@code next} of the page before; empty for the first page */
@@ -324,11 +323,7 @@ public final class HostOverview {
       List<String> held = views.stream().flatMap(view -> heldBy(client, view)).toList();
       List<Future<?>> ends = new ArrayList<>();
       ends.add(endHere(client, by));
-      for (String node : directory.otherNodes()) {
-        Question question = new Question(END, Value.of(client), Value.of(by));
-        directory.forward(node, question);
-        ends.add(question.answer());
-      }
+      directory.otherNodes().forEach(node -> ends.add(directory.ask(node, new End(client, by))));
       return Future.all(ends).map(ended -> {
         log.warn("{} ended the session of client {}, '{}'. It held {}, and {} of its calls waited", by, client,
             known.name(), held, known.waits());
@@ -356,7 +351,7 @@ public final class HostOverview {
 
   /** The node to which the client is connected ends its session, or if there is none, the one that keeps it. */
   private Future<Void> end(Session session, String by) {
-    if (!session.isAttachedHere() && !(directory.decides() && session.attachment() == null)) {
+    if (session.attachment() == null && !(session.state() instanceof Session.Leased)) {
       return Future.succeededFuture();
     }
     return sessions.end(session, new Denied("this session was ended by " + by + "; everything that it held was "

@@ -80,11 +80,6 @@ public final class CoreThread implements Scheduler, Shareable {
     return () -> timer.cancel(false);
   }
 
-  /** The same outcome, on this thread. */
-  <T> Future<T> here(Future<T> elsewhere) {
-    return Future.future(done -> elsewhere.onComplete(outcome -> run(() -> done.handle(outcome))));
-  }
-
   /** Runs the task on a worker thread, and gives its outcome on this one. */
   <T> Future<T> blocking(Callable<T> task) {
     return here(vertx.executeBlocking(task, false));

@@ -1,7 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Messenger;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
@@ -22,13 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
  * which leads its one partition. Thread-safe; futures complete on any thread.
  */
 @ApiStatus.Internal
-public interface Directory {
-  /** The id of this node. */
-  String nodeId();
-
-  /** Runs a call of an object that is not at this node. */
-  void call(Call call);
-
+public interface Directory extends Messenger {
   // ---------------------------------------------------------------- partitions and their leaders
 
   /** Which names are in which partition, as far as this node knows. */
@@ -46,9 +40,9 @@ public interface Directory {
     return PartitionEvents.NONE;
   }
 
-  /** Whether this node leads that partition, and runs its calls. */
-  default boolean leads(int partition) {
-    return true;
+  @Override
+  default int partitions() {
+    return layout().count();
   }
 
   /** Whether this node leads partition 0, which has the sessions. */
@@ -61,8 +55,11 @@ public interface Directory {
     return isSettled(name) && leads(layout().partitionOf(name));
   }
 
-  /** Whether a call of a durable object may run here. If the term ends first, the call goes on at the next leader. */
-  default boolean takes(Call call) {
+  /**
+   * Takes a call of a durable object to run it here, unless another node must, or earlier calls wait. If the term ends
+   * before the answer, the call goes on at the next leader.
+   */
+  default boolean tryTake(Call call) {
     return true;
   }
 
@@ -135,11 +132,6 @@ public interface Directory {
   /** Has that node run one of the host's own operations. */
   default void forward(String node, Call call) {
     call.fail(new Unavailable(call + " did not run: this host is in no cluster, so it cannot reach node " + node));
-  }
-
-  /** Answers questions of other nodes on that topic. To be set before this node is connected. */
-  default void answer(String topic, NodeLink.Topic answer) {
-    // there are no other nodes
   }
 
   /** All other nodes, also those that only call objects. */

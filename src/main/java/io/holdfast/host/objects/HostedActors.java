@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -56,23 +58,17 @@ public final class HostedActors {
   private final Directory directory;
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final OfferedActors offered;
-  private Routes router;
-  private Function<CallData, Future<Value>> reader;
+  private final Supplier<Routes> router;
 
   public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
-      Scheduler clock) {
+      Scheduler clock, Supplier<Routes> router) {
+    this.router = router;
     classes = ActorClasses.of(vertx);
     loops = Loop.allOf(vertx, services.time());
     this.services = services;
     this.objects = objects;
     this.directory = directory;
-    offered = new OfferedActors(classes, objects, directory, clock, call -> router.call(call));
-  }
-
-  /** To be called before the journal starts. @param reads does {@link ActorHost#read} */
-  public void connect(Routes calls, Function<CallData, Future<Value>> reads) {
-    router = calls;
-    reader = reads;
+    offered = new OfferedActors(classes, objects, directory, clock, call -> router.get().call(call));
   }
 
   public OfferedActors offered() {
@@ -108,6 +104,16 @@ public final class HostedActors {
   /** The host stops. The tables stay, so that a snapshot that is being made fails. */
   public Future<?> end(HoldfastException reason) {
     return onEach(table -> table.close(reason)).onComplete(closed -> offered.close());
+  }
+
+  /** Tells other partitions which answers to the messages of these actors they may forget. Call it every second. */
+  public void tellFloors() {
+    tables.forEach((partition, table) -> {
+      if (directory.partitions() > 1 && directory.leads(partition)) {
+        table.floorsOfMessages().forEach((target, floor) ->
+            directory.askLeader(target, new SessionMessages.OutboxFloor(partition, floor)));
+      }
+    });
   }
 
   /** Empty unless this host leads that partition. */
@@ -281,18 +287,18 @@ public final class HostedActors {
 
     @Override
     public void deliver(Call message, boolean onlyHere) {
-      if (!directory.leads(partition) || !router.isOpen()) {
+      if (!directory.leads(partition) || !router.get().isOpen()) {
         message.fail(new Unavailable("this host does not lead now; the leader sends the message again"));
       } else if (!onlyHere) {
-        router.call(message);
-      } else if (!router.callHere(message)) {
+        router.get().call(message);
+      } else if (!router.get().callHere(message)) {
         message.fail(new Unavailable("its target is not at this host; the message is sent again"));
       }
     }
 
     @Override
     public Future<Value> read(CallData question) {
-      return reader.apply(question);
+      return router.get().read(question);
     }
   }
 }

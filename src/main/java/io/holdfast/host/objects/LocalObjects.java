@@ -51,7 +51,7 @@ public final class LocalObjects {
   private final Context root;
   private final ObjectVerticle.ObjectServices shared;
   private final Directory directory;
-  private IntFunction<ObjectVerticle.ObjectServices> ofPartition; // gives null if this host has no copy
+  private final IntFunction<ObjectVerticle.ObjectServices> ofPartition;
   private final Quotas quotas = new Quotas();
   private final IntSupplier actors;
   private volatile int maxObjects;
@@ -64,20 +64,19 @@ public final class LocalObjects {
   private volatile boolean serving; // what was kept has its names
   private volatile HoldfastException ended; // why nothing is made any more
 
-  /** @param actors how many actors there are; they count for the greatest number of objects, too */
+  /**
+   * @param actors how many actors there are; they count for the greatest number of objects, too
+   * @param ofPartition see {@link Partitions#servicesOf}
+   */
   public LocalObjects(Vertx vertx, ObjectVerticle.ObjectServices shared, Directory directory, int maxObjects,
-      IntSupplier actors) {
+      IntSupplier actors, IntFunction<ObjectVerticle.ObjectServices> ofPartition) {
+    this.ofPartition = ofPartition;
     this.directory = directory;
     this.actors = actors;
     this.vertx = vertx;
     this.root = ((VertxInternal) vertx).createEventLoopContext();
     this.shared = shared;
     this.maxObjects = maxObjects;
-  }
-
-  /** To be called before the journal starts. */
-  void keepIn(IntFunction<ObjectVerticle.ObjectServices> partitions) {
-    ofPartition = partitions;
   }
 
   public int maxObjects() {

@@ -3,7 +3,7 @@ package io.holdfast.host.objects;
 import io.holdfast.actor.ActorClasses;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class OfferedActors {
   private static final Logger log = LoggerFactory.getLogger(OfferedActors.class);
   private static final String NAME = "holdfast.actor-types";
-  private static final String VERSION = "actors.offered";
   private static final int MOST_TYPES = 1_000;
   private static final long LONGEST_READ_MS = 5_000;
   /** A silent node must not keep a worker from attaching. */
@@ -53,6 +52,10 @@ public final class OfferedActors {
   private volatile boolean hasRead;
   private Future<Void> latest = Future.succeededFuture(); // guarded by this
 
+  @Message.Topic("actors.offered")
+  private record Version(Value version) implements Message<Void> {
+  }
+
   OfferedActors(ActorClasses classes, LocalObjects objects, Directory directory, Scheduler clock,
       Consumer<Call> router) {
     this.classes = classes;
@@ -60,7 +63,7 @@ public final class OfferedActors {
     this.directory = directory;
     this.clock = clock;
     this.router = router;
-    directory.answer(VERSION, (from, said) -> catchUp(said.get(0)).map(Value.none()));
+    directory.answer(Version.class, (from, said) -> catchUp(said.version));
   }
 
   /** Stores these types. Completes when the nodes know them. */
@@ -120,10 +123,8 @@ public final class OfferedActors {
     return dict == null ? Value.none() : Value.of(dict.runtime().incarnation() + "." + dict.runtime().factNumber());
   }
 
-  private Future<Value> tell(String node) {
-    Question question = new Question(VERSION, versionHere());
-    directory.forward(node, question);
-    return question.answer();
+  private Future<Void> tell(String node) {
+    return directory.ask(node, new Version(versionHere()));
   }
 
   private Future<Void> catchUp(Value now) {

@@ -2,7 +2,8 @@ package io.holdfast.host.objects;
 
 import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.session.LoggedSessions;
+import io.holdfast.host.session.Ledger;
+import io.holdfast.host.session.Ledgers;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.HeapTooSmall;
@@ -10,11 +11,9 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.FactCodec;
-import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.ReplicatedLog;
-import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
@@ -38,31 +37,39 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Partition implements Replica {
   private final int index;
   private final KnownTypes types;
-  private final ObjectServices services;
-  private final LoggedSessions sessions;
+  private final ObjectServices ofLog;
+  private final Ledgers ledgers;
   private final LocalObjects objects;
   private final StandIns standIns;
   private final HostedActors actors;
   private final PartitionEvents events;
   private final PartitionLayout firstLayout;
   private final ReplayHeap heap;
+  private volatile Ledger ledger; // of the present term, or the next; as are these
+  private volatile ObjectServices services;
   private volatile ReplayedState replayed; // null while its objects run
   private volatile PartitionLayout layout; // while they do: the latest that the log was given
   private volatile Set<String> dormantTypes = Set.of(); // when they began to run
 
   /** @param firstLayout undivided for partition 0, whose log has the layout */
-  Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices services,
-      LoggedSessions sessions, PartitionEvents events, ReplayHeap heap) {
+  Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices ofLog,
+      PartitionEvents events, ReplayHeap heap) {
     this.heap = heap;
     this.index = index;
     this.firstLayout = firstLayout;
-    this.services = services;
-    this.sessions = sessions;
+    this.ofLog = ofLog;
     this.events = events;
     types = host.types();
     objects = host.objects();
     standIns = host.standIns();
     actors = host.actors();
+    ledgers = host.ledgers();
+    prepareTerm();
+  }
+
+  private void prepareTerm() {
+    ledger = ledgers.make(index);
+    services = ofLog.with(ofLog.journal(), ledger, ofLog.shortOfMemory());
     replayed = empty();
   }
 
@@ -72,10 +79,6 @@ public final class Partition implements Replica {
 
   ObjectServices services() {
     return services;
-  }
-
-  public LoggedSessions ledger() {
-    return sessions;
   }
 
   /** How many objects and actors it has, whether they run or not. */
@@ -134,13 +137,13 @@ public final class Partition implements Replica {
     }
     replayed = null;
     objects.accounts().lead(index);
-    sessions.serve(state.sessions());
+    ledgers.lead(ledger, state.sessions(), services.journal().current());
     state.latest().values().forEach(object -> objects.restore(object, index));
     dormantTypes = state.latest().values().stream().filter(RestoredObject.Dormant.class::isInstance)
         .map(object -> object.made().type()).collect(Collectors.toSet());
     actors.own(index, services, state.actors());
     objects.serve();
-    sessions.restoring(objects.wakeAll());
+    ledger.restoring(objects.wakeAll());
     events.elected(services.time().nowMs() - beganMs);
   }
 
@@ -167,13 +170,6 @@ public final class Partition implements Replica {
     return ofTerm.append(next, Runnable::run);
   }
 
-  /** At the leader: no message below this number will come from that partition again. */
-  public Future<Void> keepFloorOfMessages(int sender, long floor) {
-    Journal ofTerm = services.journal().current();
-    sessions.registry().advance(new Sender.OtherOutbox(sender).session(), floor);
-    return ofTerm.append(new SessionFloor(new Sender.OtherOutbox(sender).session(), floor), Runnable::run);
-  }
-
   @Override
   public void disown() {
     events.deposed();
@@ -187,10 +183,10 @@ public final class Partition implements Replica {
       Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
       objects.accounts().follow(index);
       services.unfit().forget(name -> objects.partitionOf(name) == index);
-      sessions.disown();
+      ledgers.discard(ledger);
     }
     close();
-    replayed = empty();
+    prepareTerm();
   }
 
   /** Deletes what a follower has on disk beside the log. */
@@ -209,7 +205,7 @@ public final class Partition implements Replica {
 
   @Override
   public synchronized List<StoredRecord> sessions() {
-    SessionRegistry registry = replayed == null ? sessions.registry() : replayed.sessions();
+    SessionRegistry registry = replayed == null ? ledger.registry() : replayed.sessions();
     PartitionLayout latest = replayed == null ? layout : replayed.layout();
     List<StoredRecord> records = registry.records();
     if (latest.isDivided()) {
@@ -217,7 +213,7 @@ public final class Partition implements Replica {
         records.add(0, latest);
       }
       if (replayed == null) { // the objects that were told these floors may be gone
-        sessions.all().forEach(session -> registry.advance(session.id(), session.floor()));
+        ledger.all().forEach(session -> registry.advance(session.id(), session.floor()));
       }
       records.addAll(registry.recordsOfPartition());
     }

@@ -25,10 +25,6 @@ public interface PartitionEvents {
   default void layoutRead(PartitionLayout layout) {
   }
 
-  /** The partition needs to know what has become of this session. */
-  default void askAbout(String session) {
-  }
-
   /** Whether another host with a copy is short of memory. It cannot refuse what the leader writes. */
   default boolean hasFullFollower() {
     return false;

@@ -1,15 +1,13 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.host.session.LoggedSessions;
-import io.holdfast.host.session.PartitionSessions;
-import io.holdfast.host.session.SessionTable;
+import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalLoad;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
+import io.holdfast.object.SessionLedger;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,31 +20,28 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Partitions {
   /** What all partitions of a host have in common. */
-  public record Shared(KnownTypes types, LocalObjects objects, StandIns standIns, HostedActors actors) {
+  public record Shared(KnownTypes types, LocalObjects objects, StandIns standIns, HostedActors actors,
+      Ledgers ledgers) {
   }
 
   private final Shared host;
   private final ObjectServices services;
-  private final SessionTable sessions;
   private final Directory directory;
-  private final Clock clock;
   private final ReplayHeap heap;
   private final Map<Integer, Partition> copies = new ConcurrentHashMap<>();
 
   /** @param services with the journal of partition 0 */
-  public Partitions(Shared host, ObjectServices services, SessionTable sessions, Directory directory, Clock clock) {
+  public Partitions(Shared host, ObjectServices services, Directory directory) {
     this.host = host;
     this.services = services;
-    this.sessions = sessions;
     this.directory = directory;
-    this.clock = clock;
     heap = new ReplayHeap(services.journal()::storedBytes);
-    host.objects().keepIn(index -> find(index).map(Partition::services).orElse(null));
+    add(0, services.journal());
   }
 
-  /** Makes the copy of partition 0, as soon as the directory can take its events. */
-  public void begin() {
-    add(0, PartitionLayout.UNDIVIDED, services.journal(), sessions);
+  /** What the durable objects of that partition use; null if this host has no copy. */
+  public ObjectServices servicesOf(int index) {
+    return find(index).map(Partition::services).orElse(null);
   }
 
   public KnownTypes types() {
@@ -65,21 +60,12 @@ public final class Partitions {
     return Optional.ofNullable(copies.get(index));
   }
 
-  /** The sessions of a partition other than the first; empty if this host has no copy. */
-  public Optional<PartitionSessions> sessionsOf(int index) {
-    return find(index).map(copy -> (PartitionSessions) copy.ledger());
-  }
-
   /** Makes the empty copy into which this log is read. */
   public Partition add(int index, Journal log) {
-    return add(index, directory.layout(), log,
-        new PartitionSessions(log, sessions, clock, directory.events(index)::askAbout));
-  }
-
-  private Partition add(int index, PartitionLayout layout, Journal log, LoggedSessions ledger) {
     PartitionEvents events = directory.events(index);
-    Partition copy = new Partition(index, layout, host, services.with(log, ledger,
-        () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), ledger, events, heap);
+    Partition copy = new Partition(index, index == 0 ? PartitionLayout.UNDIVIDED : directory.layout(), host,
+        services.with(log, SessionLedger.NONE,
+            () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), events, heap);
     copies.put(index, copy);
     return copy;
   }

@@ -1,7 +1,8 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Message;
 import io.holdfast.model.JavaValues;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -11,16 +12,19 @@ import org.jetbrains.annotations.ApiStatus;
 /** Asks the other hosts of a cluster with partitions how much of each quota they use. Thread-safe. */
 @ApiStatus.Internal
 public final class QuotaExchange {
-  private static final String USE = "quotas.use";
-
   private final Quotas quotas;
   private final Directory directory;
   private final Set<String> asked = ConcurrentHashMap.newKeySet(); // questions must not pile up at a silent host
 
+  /** Gives a {@link Quotas.Report}. */
+  @Message.Topic("quotas.use")
+  private record Use() implements Message<Value> {
+  }
+
   public QuotaExchange(LocalObjects objects, Directory directory) {
     this.directory = directory;
     quotas = objects.accounts();
-    directory.answer(USE, (from, said) -> Future.succeededFuture(JavaValues.toValue(quotas.report())));
+    directory.answer(Use.class, (from, said) -> Future.succeededFuture(JavaValues.toValue(quotas.report())));
   }
 
   /** Call it every second. */
@@ -35,9 +39,8 @@ public final class QuotaExchange {
 
   /** Without an answer, the last one counts until the host has left or others lead its partitions. */
   private void ask(String node) {
-    Question question = new Question(USE);
-    directory.forward(node, question);
-    question.answer().onSuccess(said -> quotas.heard(node, JavaValues.toJava(said, Quotas.Report.class)))
+    directory.ask(node, new Use())
+        .onSuccess(said -> quotas.heard(node, JavaValues.toJava(said, Quotas.Report.class)))
         .onComplete(done -> asked.remove(node));
   }
 }

@@ -1,6 +1,9 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The router, as the parts see it that it uses itself. Thread-safe. */
@@ -11,6 +14,9 @@ public interface Routes {
 
   /** Runs a call of another node. Returns false if its object is not here; the call is not answered then. */
   boolean callHere(Call call);
+
+  /** Runs a call that an actor makes with {@code ask}, if its operation only reads. */
+  Future<Value> read(CallData question);
 
   /** Whether the host has begun to take calls. */
   boolean isOpen();

@@ -6,8 +6,8 @@ import io.holdfast.access.Principal;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
@@ -38,9 +38,9 @@ final class AccessFilter {
   private final Router router;
   private final LocalObjects objects;
   private final HostService host;
-  private final SessionTable sessions;
+  private final Connections sessions;
 
-  AccessFilter(Router router, LocalObjects objects, HostService host, SessionTable sessions) {
+  AccessFilter(Router router, LocalObjects objects, HostService host, Connections sessions) {
     this.router = router;
     this.objects = objects;
     this.host = host;

@@ -3,8 +3,8 @@ package io.holdfast.host.routing;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.TypeModel;
@@ -26,12 +26,12 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   private static final long LEASE_MS = 60_000;
 
   private final Router router;
-  private final SessionTable sessions;
+  private final Connections sessions;
   private final ClientInfo info;
   private volatile Session session;
   private volatile boolean left;
 
-  public CallingObject(ObjectVerticle object, Router router, SessionTable sessions) {
+  public CallingObject(ObjectVerticle object, Router router, Connections sessions) {
     this.router = router;
     this.sessions = sessions;
     info = new ClientInfo(object.runtime().type().name() + " " + object.runtime().name(), "java", "", false);

@@ -2,11 +2,12 @@ package io.holdfast.host.routing;
 
 import io.holdfast.actor.ActorRepair;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.MessagePage;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +19,16 @@ import java.util.stream.IntStream;
 
 /** Merges what the leaders of all partitions list of failed and waiting messages. Thread-safe. */
 final class FailedListing {
-  private static final String LIST = "actors.failed";
-
   record Query(String prefix, String after, int limit) {
   }
 
   /** @param partitions those whose actors the page covers */
   record Part(MessagePage page, List<Integer> partitions) {
+  }
+
+  /** Has a {@link Query}, and gives a {@link Part}. */
+  @Message.Topic("actors.failed")
+  private record ListFailed(Value query) implements Message<Value> {
   }
 
   private final HostedActors actors;
@@ -33,7 +37,8 @@ final class FailedListing {
   FailedListing(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
-    directory.answer(LIST, (from, said) -> here(JavaValues.toJava(said.get(0), Query.class)).map(JavaValues::toValue));
+    directory.answer(ListFailed.class,
+        (from, said) -> here(JavaValues.toJava(said.query, Query.class)).map(JavaValues::toValue));
   }
 
   /** A page without a partition would look complete, so it fails then. */
@@ -56,9 +61,8 @@ final class FailedListing {
   }
 
   private Future<Part> of(String node, Query query) {
-    Question question = new Question(LIST, JavaValues.toValue(query));
-    directory.forward(node, question);
-    return question.answer().map(said -> JavaValues.toJava(said, Part.class));
+    return directory.ask(node, new ListFailed(JavaValues.toValue(query)))
+        .map(said -> JavaValues.toJava(said, Part.class));
   }
 
   private Future<Part> here(Query query) {

@@ -5,7 +5,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.Listed;
 import io.holdfast.host.HostOperations.Page;
-import io.holdfast.host.link.Question;
+import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
@@ -14,6 +14,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.object.Clock;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,6 @@ import java.util.stream.IntStream;
 
 /** Lists the objects of this host, and merges the lists of all hosts. Thread-safe. */
 final class Listing {
-  private static final String LIST = "objects.list";
   /** Names looked at for one page: a filter that nothing passes must not hold the event loop. */
   private static final int LONGEST_SCAN = 10_000;
   /** Some actors have nothing and are not listed. */
@@ -52,12 +52,17 @@ final class Listing {
   private final Directory directory;
   private final Clock clock;
 
+  /** Has a {@link Query}, and gives a {@link Part}. */
+  @Message.Topic("objects.list")
+  private record ListObjects(Value query) implements Message<Value> {
+  }
+
   Listing(LocalObjects objects, HostedActors actors, Directory directory, Clock clock) {
     this.objects = objects;
     this.actors = actors;
     this.directory = directory;
     this.clock = clock;
-    directory.answer(LIST, (from, said) -> durablyHere(JavaValues.toJava(said.get(0), Query.class))
+    directory.answer(ListObjects.class, (from, said) -> durablyHere(JavaValues.toJava(said.query, Query.class))
         .map(JavaValues::toValue));
   }
 
@@ -81,10 +86,8 @@ final class Listing {
   private Future<Page> ofAllPartitions(Query query, long untilMs) {
     List<Future<Part>> parts = new ArrayList<>(List.of(durablyHere(query)));
     for (String node : directory.otherHosts()) {
-      Question question = new Question(LIST, JavaValues.toValue(query));
-      directory.forward(node, question);
-      parts.add(unlessGone(node, question.answer().map(said -> JavaValues.toJava(said, Part.class)),
-          new Part(EMPTY, List.of())));
+      parts.add(unlessGone(node, directory.ask(node, new ListObjects(JavaValues.toValue(query)))
+          .map(said -> JavaValues.toJava(said, Part.class)), new Part(EMPTY, List.of())));
     }
     return Future.all(parts).compose(all -> {
       PartitionLayout layout = directory.layout();

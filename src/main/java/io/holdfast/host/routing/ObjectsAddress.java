@@ -4,8 +4,8 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.session.ClientInfo;
+import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.Call;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
@@ -50,7 +50,7 @@ public final class ObjectsAddress {
 
   private final Vertx vertx;
   private final Router router;
-  private final SessionTable sessions;
+  private final Connections sessions;
   private final Clock clock;
   private final String ownSessions;
   private final boolean ownsObjects;
@@ -70,7 +70,7 @@ public final class ObjectsAddress {
     }
   };
 
-  public ObjectsAddress(Vertx vertx, Router router, SessionTable sessions, Clock clock, String nodeId,
+  public ObjectsAddress(Vertx vertx, Router router, Connections sessions, Clock clock, String nodeId,
       boolean ownsObjects,
       Predicate<String> listensHere) {
     this.listensHere = listensHere;

@@ -14,10 +14,11 @@ import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.OfferedActors;
-import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.Routes;
+import io.holdfast.host.session.Connections;
+import io.holdfast.host.session.Ledger;
+import io.holdfast.host.session.Ledgers;
 import io.holdfast.host.session.Session;
-import io.holdfast.host.session.SessionTable;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
@@ -51,16 +52,16 @@ public final class Router implements Routes {
   private final Directory directory;
   private final HostService host;
   private final HostService hostAlone; // for other nodes
-  private final SessionTable sessions;
-  private final Partitions partitions;
+  private final Connections sessions;
+  private final Ledgers ledgers;
   private final AccessFilter accessFilter;
   private final AuditLog audit;
   private volatile boolean opened;
   private volatile boolean closed;
 
   public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
-      SessionTable sessions, Partitions partitions, AuditLog audit) {
-    this.partitions = partitions;
+      Connections sessions, Ledgers ledgers, AuditLog audit) {
+    this.ledgers = ledgers;
     this.audit = audit;
     this.actors = actors;
     this.sessions = sessions;
@@ -134,7 +135,7 @@ public final class Router implements Routes {
       call.fail(new Unavailable(call + " did not run: this host " + (closed ? "has stopped, or is stopping"
           : "is starting; try again in a moment")));
     } else if (call.caller().session() != null && partitionOf(call) > 0) { // which trusts this node to know the session
-      sessions.admit(call, () -> routeOnce(call, service));
+      ledgers.own().admit(call, () -> routeOnce(call, service));
     } else {
       routeOnce(call, service);
     }
@@ -158,7 +159,7 @@ public final class Router implements Routes {
 
   /** No object can remember the calls that make or drop it, so the session remembers them. */
   private void callOnce(Call call, HostOperations service) {
-    Session session = sessions.find(call.caller().session());
+    Session session = sessions.borrowFor(call);
     if (session == null) {
       route(call, service); // is refused there
       return;
@@ -200,13 +201,13 @@ public final class Router implements Routes {
   }
 
   private boolean callHere(Call call, HostOperations service) {
-    if (directory.layout().isDivided() && answersRepeatedDrop(call)) {
+    if (answersRepeatedDrop(call)) {
       return true;
     }
     String name = call.target().name();
     ObjectVerticle running = objects.running(name);
     if (running != null) {
-      if (running.lasts() && !directory.takes(call)) {
+      if (running.lasts() && !directory.tryTake(call)) {
         return false;
       }
       running.sessions().admit(call, () -> dispatch(call, running));
@@ -219,7 +220,7 @@ public final class Router implements Routes {
     LocalObject beingMade = objects.entry(name);
     if (beingMade == null) {
       return callActor(call);
-    } else if (beingMade.lasts && !directory.takes(call)) {
+    } else if (beingMade.lasts && !directory.tryTake(call)) {
       return false;
     }
     beingMade.made().onSuccess(made -> made.sessions().admit(call, () -> dispatch(call, made)))
@@ -229,13 +230,14 @@ public final class Router implements Routes {
 
   /** Only the partition of an object has the record of the call that has dropped it. */
   private boolean answersRepeatedDrop(Call call) {
-    int partition = call.caller().repeatable() && call.operation().equals("drop") ? partitionOf(call) : 0;
-    Future<Void> earlier = partition == 0 || !directory.takes(call) ? null
-        : partitions.sessionsOf(partition).map(own -> own.earlierDrop(call.caller())).orElse(null);
-    if (earlier != null) {
-      earlier.onSuccess(durable -> call.succeed(Value.none())).onFailure(e -> call.fail(Call.errorOf(e)));
+    Ledger ledger = call.caller().repeatable() && call.operation().equals("drop")
+        ? ledgers.of(partitionOf(call)).orElse(null) : null;
+    boolean isRepeated = ledger != null && ledger.hasDropped(call.caller()) && directory.tryTake(call);
+    if (isRepeated) {
+      ledger.whenDropIsKept(call.caller()).onSuccess(durable -> call.succeed(Value.none()))
+          .onFailure(e -> call.fail(Call.errorOf(e)));
     }
-    return earlier != null;
+    return isRepeated;
   }
 
   /** @return false if the name is no actor's, or another host runs the actors */
@@ -249,7 +251,7 @@ public final class Router implements Routes {
             call.fail(gone.succeeded() ? unknown : Missing.of(call.target(), gone.cause())));
       }
       return unknown != null;
-    } else if (!directory.takes(call)) {
+    } else if (!directory.tryTake(call)) {
       return false;
     } else if (!refusesAsStale(call)) {
       table.sessions().admit(call, () -> actors.call(table, call));
@@ -301,7 +303,7 @@ public final class Router implements Routes {
                 + "', so they cannot be in one batch; make both durable, or call them one by one")));
   }
 
-  /** Runs a call that an actor makes with {@code ask}, if its operation only reads. */
+  @Override
   public Future<Value> read(CallData question) {
     return host.find(question.target().name()).compose(found -> {
       ObjectVerticle running = objects.running(found.name());

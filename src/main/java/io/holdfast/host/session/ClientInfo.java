@@ -1,14 +1,11 @@
 package io.holdfast.host.session;
 
-import io.holdfast.value.ListValue;
-import io.holdfast.value.StringValue;
-import io.holdfast.value.Value;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a client says about itself, for people who look at the host. Nothing else depends on it. Long texts are cut.
+ * It is part of {@link SessionMessages}, so new components come last.
  *
  * @param name such as the name of its program and its process id
  * @param address where it connects from; empty in the JVM of the host
@@ -58,21 +55,5 @@ public record ClientInfo(String name, String language, String address, boolean o
     }
     int end = Character.isHighSurrogate(text.charAt(most - 2)) ? most - 2 : most - 1;
     return text.substring(0, end) + "…";
-  }
-
-  /** The form in which nodes tell it each other. */
-  public Value toValue() {
-    return Value.list(Value.of(name), Value.of(language), Value.of(address), Value.of(oneTask));
-  }
-
-  /** @param value null from a node that does not tell it */
-  public static ClientInfo of(Value value) {
-    List<Value> fields = value instanceof ListValue list ? list.items() : List.of();
-    return fields.size() < 4 ? NONE : new ClientInfo(text(fields.get(0)), text(fields.get(1)), text(fields.get(2)),
-        fields.get(3).equals(Value.of(true)));
-  }
-
-  private static String text(Value value) {
-    return ((StringValue) value).value();
   }
 }

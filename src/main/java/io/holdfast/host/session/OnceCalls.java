@@ -20,7 +20,7 @@ final class OnceCalls {
   /** The most answers kept for a session that does not confirm them. */
   static final int MOST_KEPT = 10_000;
 
-  /** @param run the call that gives the answer; null if it has run before this host was started or elected */
+  /** @param run the call that gives the answer */
   private record Answer(Future<Value> future, Call run) {
   }
 
@@ -57,11 +57,6 @@ final class OnceCalls {
     });
     route.accept(run);
     return run.answer();
-  }
-
-  /** A call succeeded without a result, before this host was started or elected. */
-  synchronized void restore(long callId) {
-    answers.put(callId, new Answer(Future.succeededFuture(Value.none()), null));
   }
 
   private synchronized void forget(long callId) {

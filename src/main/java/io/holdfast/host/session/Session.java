@@ -2,6 +2,7 @@ package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
@@ -13,24 +14,32 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The identity and lease of a client. A session lives while a connection or a local client is attached to it, and for
- * its lease afterwards. {@link SessionTable} opens and ends sessions. Thread-safe.
+ * A client's session, as one {@link Ledger} has it. It lives while a connection or a local client is attached to it,
+ * and for its lease afterwards. Its {@link State} changes as follows, and each state but the last may become {@link
+ * Ending}:
+ *
+ * <pre>
+ * at a node        Connected ──the connection is lost or displaced──► Borrowed ──resumed here──► Connected
+ * in partition 0   Borrowed ──► AtNode ──its node says so, or leaves──► Leased ──resumed──► AtNode
+ *                  Borrowed ──a term begins──► Leased ──the lease runs out──► Ending
+ * in the others    Borrowed
+ * everywhere       Ending ──the end is durable──► Ended
+ * </pre>
  */
 @ApiStatus.Internal
 public final class Session {
   /** Keeps a session alive. A session has one attachment, the newest. */
   public interface Attachment {
     /**
-     * A newer connection has resumed the session, or the cluster has ended it: this one must stop using it.
+     * A newer connection has resumed the session, or the cluster has ended it: this one must stop using it. Called on
+     * the core's thread, so it must not block.
      *
      * @return completes when it makes no more calls
      */
@@ -41,70 +50,89 @@ public final class Session {
       return true;
     }
 
-    /** The node that has the connection; empty for this one. */
-    default Optional<String> otherNode() {
-      return Optional.empty();
-    }
-
     /** Whether the client still asks something now and then. Without a connection, it may leave without a word. */
     default boolean isInUse() {
       return true;
     }
 
-    /** Somebody has ended the session by hand: the client must learn it. Callable from any thread. */
+    /** Somebody has ended the session by hand: the client must learn it. Called on that thread, too. */
     default void ended(Denied why) {
       displaced();
     }
   }
 
-  private static final int MOST_MADE = 10_000;
-
-  private volatile SessionOpened opened;
-  private volatile boolean adopted;
-  private final Set<SessionLedger.Member> members = ConcurrentHashMap.newKeySet(4);
-  private final OnceCalls onceCalls = new OnceCalls();
-  private final Future<Void> kept;
-  private volatile boolean hasHadMembers;
-  private volatile boolean ended;
-  private volatile boolean hasOneWay;
-  private volatile boolean away; // known to have no connection anywhere
-  private volatile long floor;
-  private volatile ClientInfo client;
-  private final long openedMs;
-  private long calls; // written by the connection's event loop, read by anybody: it may be a little behind
-  private boolean isHeard; // likewise: there was a call since the last sweep
-  private volatile long lastCallMs; // to within a sweep: calls read no clock for it
-  private volatile long lastCallElsewhereMs = Long.MIN_VALUE; // in other partitions, as partition 0 has said
-  private long sweptFloor;
-  private long reportedFloor; // on the core's thread
-  private Iterator<SessionLedger.Member> sweeping; // null between sweeps
-
-  // guarded by this
-  private Attachment attachment;
-  private int connections = 1; // that the session has had; nodes may disagree for a moment about which is the latest
-  private Future<Void> quiet = Future.succeededFuture();
-  private Clock.Timer lease;
-  private long leases;
-  private Map<String, Boolean> made; // anonymous objects; null if there are none
-
-  /** @param kept completes when the journal keeps it, if one does */
-  Session(SessionOpened opened, ClientInfo client, Attachment attachment, Future<Void> kept, long nowMs) {
-    this.opened = opened;
-    this.client = client;
-    openedMs = nowMs;
-    lastCallMs = nowMs;
-    this.attachment = attachment;
-    hasOneWay = attachment != null && attachment.isConnection();
-    this.kept = kept;
+  /** What a ledger knows of the life of a session. */
+  public sealed interface State {
+    /** Whether it is known to have no connection, so that nobody would receive what is given to it. */
+    default boolean isAway() {
+      return false;
+    }
   }
 
-  /** A session that another node keeps, or will say more of. It cannot be resumed here. */
-  static Session adopted(String id, long nowMs) {
-    Session session = new Session(new SessionOpened(id, new byte[0], 0, ""), ClientInfo.NONE, null,
-        Future.succeededFuture(), nowMs);
-    session.adopted = true;
-    session.hasHadMembers = true; // else nobody would need to know it here
-    return session;
+  /** A client of this node uses it. */
+  public record Connected(Attachment attachment) implements State {
+  }
+
+  /** Partition 0 says what becomes of it. There, it is a session of which nothing is decided yet. */
+  public record Borrowed(boolean isAway) implements State {
+  }
+
+  /** A client of that node uses it. */
+  public record AtNode(String node) implements State {
+  }
+
+  /** Nobody uses it, and the timer will end it. */
+  public record Leased(Clock.Timer timer, boolean isAway) implements State {
+  }
+
+  /** It makes no more calls. Objects keep what it holds: after a crash now, it would exist again. */
+  public record Ending() implements State {
+  }
+
+  /** Objects have been told, and its ledger has it no more. */
+  public record Ended() implements State {
+  }
+
+  private static final int MOST_MADE = 10_000;
+  private static final int SWEPT_AT_ONCE = 2_000;
+
+  private final String id;
+  private final Scheduler clock;
+  private final long openedMs;
+  private final Set<SessionLedger.Member> members = ConcurrentHashMap.newKeySet(4);
+  private final OnceCalls onceCalls = new OnceCalls();
+  private final AtomicLong floor = new AtomicLong();
+  private volatile State state;
+  private volatile SessionOpened opened; // null while this ledger knows only the id
+  private volatile ClientInfo client = ClientInfo.NONE;
+  private volatile int connections = 1; // that it has had; nodes may disagree for a moment about which is the latest
+  private volatile Future<Void> kept = Future.succeededFuture();
+  private volatile Future<Void> quiet = Future.succeededFuture();
+  private volatile boolean mayBeInLog;
+  private long calls; // for people, so it may be a little behind
+  private boolean isHeard; // likewise: there was a call since the last sweep
+  private volatile long lastCallHereMs; // to within a sweep: calls read no clock for it
+  private volatile long lastCallElsewhereMs = Long.MIN_VALUE;
+  private long sweptFloor;
+  private long reportedFloor;
+  private Iterator<SessionLedger.Member> sweeping; // null between sweeps
+  private Map<String, Boolean> made; // anonymous objects; null if there are none; guarded by this
+
+  /** One of which only the id is known. */
+  Session(String id, Scheduler clock) {
+    this.id = id;
+    this.clock = clock;
+    openedMs = clock.nowMs();
+    lastCallHereMs = openedMs;
+    state = new Borrowed(false);
+  }
+
+  /** One that a client of this node opens. */
+  Session(SessionOpened opened, ClientInfo client, Attachment attachment, Future<Void> kept, Scheduler clock) {
+    this(opened.session(), clock);
+    describe(opened, client, 1);
+    this.kept = kept;
+    state = new Connected(attachment);
   }
 
   /**
@@ -115,93 +143,110 @@ public final class Session {
     return new Unavailable("another connection has resumed this session meanwhile; connect again");
   }
 
+  // ---------------------------------------------------------------- its state
+
+  public State state() {
+    return state;
+  }
+
+  /** Members ask for the latest presence, so it does not matter in which order they hear of two changes. */
+  void become(State next) {
+    State before = state;
+    assert clock.isCurrent() : clock.defect("only the core's thread may change a session");
+    assert mayFollow(before, next) : clock.defect(before + " cannot become " + next);
+    if (before instanceof Leased lease) {
+      lease.timer.stop();
+    }
+    state = next;
+    if (next instanceof Ended) {
+      members.forEach(member -> member.sessionEnded(id, floor()));
+      members.clear();
+    } else if (before.isAway() != next.isAway() && !hasEnded()) {
+      members.forEach(member -> member.presenceChanged(id));
+    }
+  }
+
+  private static boolean mayFollow(State before, State next) {
+    if (before instanceof Ending || before instanceof Ended || next instanceof Ended) {
+      return before instanceof Ending && next instanceof Ended;
+    } else if (next instanceof AtNode || next instanceof Leased) {
+      return !(before instanceof Connected || before instanceof Leased && next instanceof Leased);
+    }
+    return next instanceof Ending || before instanceof Connected || before instanceof Borrowed;
+  }
+
+  /** Whether it is {@link Ending} or has {@link Ended}. */
+  public boolean hasEnded() {
+    State now = state;
+    return now instanceof Ending || now instanceof Ended;
+  }
+
+  /** Null unless it is {@link Connected}. */
+  public Attachment attachment() {
+    return state instanceof Connected now ? now.attachment : null;
+  }
+
   /** Whether all its calls so far have come over one connection, and so in their order. */
   boolean hasOneWay() {
-    return hasOneWay;
+    return state instanceof Connected now && now.attachment.isConnection() && connections == 1;
   }
 
-  public boolean isAdopted() {
-    return adopted;
+  /** Completes when the session is durable. Do not tell the client its id before: a restart could lose it. */
+  public Future<Void> kept() {
+    return kept;
   }
 
-  /** This node keeps the session from now on, and knows it. */
-  void known(SessionOpened known) {
-    opened = known;
-    adopted = false;
+  void keptWhen(Future<Void> durable) {
+    kept = durable;
   }
 
   /**
-   * Another node keeps the session from now on.
-   *
-   * @return false if nothing here needs to know it any more
+   * Completes when the earlier connections will make no more calls. A newer connection must wait for this. Otherwise an
+   * unread call on an old connection could run again after the client has repeated it and got its answer.
    */
-  synchronized boolean givenAway() {
-    if (lease != null) {
-      lease.stop();
-      lease = null;
-    }
-    adopted = true;
-    attachment = null;
-    return !members.isEmpty();
+  public Future<Void> quiet() {
+    return quiet;
   }
 
-  public synchronized int connections() {
-    return connections;
+  void quietWhen(Future<Void> stopped) {
+    quiet = quiet.eventually(() -> stopped);
   }
 
-  /** The session's connection of that number. @return the one before; null if there was none */
-  synchronized Attachment attach(Attachment next, int number) {
-    connections = number;
-    return attach(next);
+  // ---------------------------------------------------------------- whose it is
+
+  /** @param info null from a version that does not tell it */
+  void describe(SessionOpened known, ClientInfo info, int connection) {
+    client = Objects.requireNonNullElse(info, ClientInfo.NONE);
+    connections = connection;
+    opened = known;
   }
 
-  /** Whether a connection of this node uses the session. */
-  public boolean isAttachedHere() {
-    Attachment now = attachment();
-    return now != null && now.otherNode().isEmpty();
-  }
-
-  public synchronized Attachment attachment() {
-    return attachment;
-  }
-
-  /** Whether it is known to have no connection, at this node or another. */
-  boolean isAway() {
-    return away;
-  }
-
-  /** The node that keeps the session says so. */
-  public synchronized void isAway(boolean now) {
-    if (attachment == null) { // else this node knows better
-      changePresence(now);
-    }
-  }
-
-  /** Members then ask for the latest, so it does not matter in which order they are told of two changes. */
-  private void changePresence(boolean nowAway) {
-    if (away != nowAway && !ended) {
-      away = nowAway;
-      members.forEach(member -> member.presenceChanged(id()));
-    }
-  }
-
-  /** @return whether that was the attachment; now there is none */
-  synchronized boolean release(Attachment gone) {
-    boolean was = Objects.equals(attachment, gone) && !ended;
-    if (was) {
-      attachment = null;
-      changePresence(gone.isConnection());
-    }
-    return was;
-  }
-
-  /** As the journal keeps it. */
-  public SessionOpened opened() {
+  /** Null while only its id is known. */
+  SessionOpened opened() {
     return opened;
   }
 
+  int connections() {
+    return connections;
+  }
+
   public String id() {
-    return opened.session();
+    return id;
+  }
+
+  /** Proves that a client that resumes the session is the one that opened it. Never logged. */
+  public byte[] secret() {
+    return opened.secret().clone();
+  }
+
+  /** How long the session survives without an attachment, in milliseconds; 0 also if that is not known. */
+  public long leaseMs() {
+    return opened == null ? 0 : opened.leaseMs();
+  }
+
+  /** The user who opened the session; empty if the client used the shared key, or if that is not known. */
+  public String user() {
+    return opened == null ? "" : opened.user();
   }
 
   /** What the client says about itself. */
@@ -211,74 +256,6 @@ public final class Session {
 
   public void client(ClientInfo now) {
     client = now;
-  }
-
-  /** When the session was opened, or this host first heard of it. */
-  public long openedMs() {
-    return openedMs;
-  }
-
-  /** The client has made a call. Its connection says so of each call. */
-  public void called() {
-    calls++;
-    isHeard = true;
-  }
-
-  /** The same for clients in this JVM. They make calls on many threads at once, so these are not counted. */
-  public void heard() {
-    if (!isHeard) { // a write would take the cache line from the other threads
-      isHeard = true;
-    }
-  }
-
-  public long calls() {
-    return calls;
-  }
-
-  /** When the client made its last call, to within {@link SessionTable#SWEEP_EVERY_MS}. */
-  public long lastCallMs() {
-    return lastCallMs;
-  }
-
-  void calledElsewhere(long atMs) {
-    lastCallElsewhereMs = atMs;
-  }
-
-  long lastCallAnywhereMs() {
-    return Math.max(lastCallMs, lastCallElsewhereMs);
-  }
-
-  /** Notices new calls. Only one thread at a time may call this. */
-  void noticeCalls(long nowMs) {
-    if (isHeard) {
-      isHeard = false;
-      lastCallMs = nowMs;
-    }
-  }
-
-  /** Completes when the session is durable. Do not tell the client its id before: a restart could lose it. */
-  public Future<Void> kept() {
-    return kept;
-  }
-
-  /** The calls that create or drop objects. */
-  OnceCalls onceCalls() {
-    return onceCalls;
-  }
-
-  /** Proves that a client that resumes the session is the one that opened it. Never logged. */
-  public byte[] secret() {
-    return opened.secret().clone();
-  }
-
-  /** How long the session survives without an attachment, in milliseconds. */
-  public long leaseMs() {
-    return opened.leaseMs();
-  }
-
-  /** The user who opened the session; empty if the client used the shared key. */
-  public String user() {
-    return opened.user();
   }
 
   /**
@@ -300,42 +277,85 @@ public final class Session {
     return made != null && made.get(name) != null;
   }
 
-  public boolean hasEnded() {
-    return ended;
+  // ---------------------------------------------------------------- its calls
+
+  /** When the session was opened, or this ledger first heard of it. */
+  public long openedMs() {
+    return openedMs;
+  }
+
+  /** The client has made a call. Its connection says so of each call. */
+  public void called() {
+    calls++;
+    isHeard = true;
+  }
+
+  /** The same for clients in this JVM. They make calls on many threads at once, so these are not counted. */
+  public void heard() {
+    if (!isHeard) { // a write would take the cache line from the other threads
+      isHeard = true;
+    }
+  }
+
+  long calls() {
+    return calls;
+  }
+
+  /** When the client made its last call, to within {@link Ledgers#SWEEP_EVERY_MS}. */
+  public long lastCallMs() {
+    return Math.max(lastCallHereMs, lastCallElsewhereMs);
+  }
+
+  long lastCallHereMs() {
+    return lastCallHereMs;
+  }
+
+  /** Takes in what another ledger knows of its calls. */
+  void learn(long itsFloor, long lastCallMs) {
+    advanceFloor(itsFloor);
+    lastCallElsewhereMs = Math.max(lastCallElsewhereMs, lastCallMs);
   }
 
   /** The client has received the answers of all its calls below this number. */
   public void advanceFloor(long newFloor) {
-    if (newFloor > floor) {
-      floor = newFloor; // concurrent writers may lose an update; the next call corrects it
+    if (newFloor > floor.get()) {
+      floor.accumulateAndGet(newFloor, Math::max);
     }
   }
 
   public long floor() {
-    return floor;
+    return floor.get();
   }
 
   /** Whether the floor has risen since this was last asked. */
-  public boolean takeFloorNews() {
+  boolean takeFloorNews() {
     long before = reportedFloor;
-    reportedFloor = floor;
+    reportedFloor = floor();
     return reportedFloor > before;
   }
 
   /** Runs a call that creates or drops an object. It runs once, however often it is sent. */
   public Future<Value> once(Call call, Consumer<Call> route) {
-    return onceCalls.call(call, floor, route);
+    advanceFloor(call.caller().firstOpen());
+    return onceCalls.call(call, floor(), route);
   }
 
-  /** Whether an object may have something of the session, or has had it. */
-  boolean hasHadMembers() {
-    return hasHadMembers;
+  // ---------------------------------------------------------------- its members
+
+  /** A session without a lease enters the log with its first change, for which an object enlists. */
+  boolean mayBeInLog() {
+    return mayBeInLog;
   }
 
+  void isInLog() {
+    mayBeInLog = true;
+  }
+
+  /** Returns false if it is too late to be told of the end. */
   boolean enlist(SessionLedger.Member member) {
-    hasHadMembers = true;
+    mayBeInLog = true;
     members.add(member);
-    if (ended) { // whoever ended it may have missed this member
+    if (state instanceof Ended) { // whoever ended it may have missed this member
       members.remove(member);
       return false;
     }
@@ -346,117 +366,32 @@ public final class Session {
     members.remove(member);
   }
 
-  /**
-   * Completes when the earlier connections will make no more calls. A newer connection must wait for this. Otherwise an
-   * unread call on an old connection could run again after the client has repeated it and got its answer.
-   */
-  public synchronized Future<Void> quiet() {
-    return quiet;
+  /** Has all members {@link SessionLedger.Member#settle settle} the calls. @return whether any has answered true */
+  Future<Boolean> settle(String operation, List<Value> unread) {
+    return any(members.stream().map(member -> member.settle(id, operation, unread)).toList());
   }
 
-  synchronized void quietWhen(Future<Void> stopped) {
-    quiet = quiet.eventually(() -> stopped);
-  }
-
-  /** @return the previous attachment; null if there was none */
-  public synchronized Attachment attach(Attachment next) {
-    Attachment before = attachment;
-    attachment = next;
-    hasOneWay = false;
-    if (lease != null) {
-      lease.stop();
-      lease = null;
-    }
-    changePresence(false);
-    return before;
-  }
-
-  /**
-   * The attachment is gone. The session ends if it gets no other in time.
-   *
-   * @param patienceMs how long it waits for one; 0 to end at once
-   * @param onExpiry runs when that time is over and this has ended the session
-   * @return whether the session has ended now
-   */
-  synchronized boolean detach(Attachment gone, long patienceMs, Clock clock, Runnable onExpiry) {
-    if (!Objects.equals(attachment, gone) || ended) {
-      return false;
-    }
-    attachment = null;
-    if (patienceMs == 0) {
-      ended = true;
-      return true;
-    }
-    changePresence(gone == null || gone.isConnection());
-    long thisOne = ++leases;
-    lease = clock.after(patienceMs, () -> {
-      if (expire(thisOne)) {
-        onExpiry.run();
-      }
-    });
-    return false;
-  }
-
-  /** A timer may fire while a client resumes the session. Either it comes first, or it has no effect. */
-  private synchronized boolean expire(long number) {
-    if (ended || attachment != null || number != leases) {
-      return false;
-    }
-    ended = true;
-    return true;
-  }
-
-  /** @return false if the session had ended already */
-  synchronized boolean end() {
-    if (ended) {
-      return false;
-    }
-    ended = true;
-    attachment = null;
-    if (lease != null) {
-      lease.stop();
-      lease = null;
-    }
-    return true;
-  }
-
-  /** Has these members {@link SessionLedger.Member#settle settle} the calls. @return whether any has answered true */
-  public Future<Boolean> settle(String operation, List<Value> calls, Predicate<SessionLedger.Member> which) {
-    List<Future<Boolean>> answers = members.stream().filter(which)
-        .map(member -> member.settle(id(), operation, calls)).toList();
+  static Future<Boolean> any(List<Future<Boolean>> answers) {
     return Future.join(answers).map(all -> answers.stream().anyMatch(Future::result));
   }
 
-  /** It has not ended after all, and goes on as another instance. Returns false if no member needs one. */
-  boolean passMembersTo(Supplier<Session> again) {
-    members.forEach(member -> again.get().enlist(member));
-    return !members.isEmpty();
-  }
-
-  /** Tells all members that the session has ended. */
-  void tellEnd() {
-    members.forEach(member -> member.sessionEnded(id(), floor));
-    members.clear();
-  }
-
   /**
-   * Tells up to this many members which answers the client has received, if there are new ones. The next sweep
-   * continues where this one stops. Only one thread at a time may call this.
+   * Notices new calls, and tells some members which answers the client has received, if there are new ones. The next
+   * sweep continues where this one stops. Only one thread at a time may call this.
    */
-  void sweep(int most) {
-    if (sweeping == null) {
-      long now = floor;
-      if (now == sweptFloor) {
-        return;
-      }
-      sweptFloor = now;
+  void sweep(long nowMs) {
+    if (isHeard) {
+      isHeard = false;
+      lastCallHereMs = nowMs;
+    }
+    if (sweeping == null && floor() > sweptFloor) {
+      sweptFloor = floor();
       sweeping = members.iterator();
     }
-    int left = most;
-    while (left-- > 0 && sweeping.hasNext()) {
-      sweeping.next().answersRead(id(), floor);
+    for (int left = SWEPT_AT_ONCE; left > 0 && sweeping != null && sweeping.hasNext(); left--) {
+      sweeping.next().answersRead(id, floor());
     }
-    if (!sweeping.hasNext()) {
+    if (sweeping != null && !sweeping.hasNext()) {
       sweeping = null;
     }
   }

@@ -88,11 +88,6 @@ public final class SessionRegistry {
     return opened.values();
   }
 
-  /** Null unless the session has a lease, and has not ended. */
-  SessionOpened find(String id) {
-    return opened.get(id);
-  }
-
   /** The sessions without a record of their own. They live as long as their connections, and have made a change. */
   List<String> known() {
     return floors.keySet().stream().filter(id -> !opened.containsKey(id) && Sender.of(id) instanceof Sender.Client)

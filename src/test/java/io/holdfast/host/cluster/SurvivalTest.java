@@ -90,9 +90,9 @@ class SurvivalTest {
     assertThat(status.available()).isFalse();
     assertThat(status.spare()).isZero();
     assertThat(status.summary()).isEqualTo("Partition 1 has no quorum, so calls of its objects wait or fail: start "
-        + "the missing hosts, or check the network. " + ClusterControl.RESCUE + " Hosts e and f are away.");
+        + "the missing hosts, or check the network. " + Survival.RESCUE + " Hosts e and f are away.");
     assertThatThrownBy(() -> survival("a b c", "d e f").requireQuorumsOf("e")).isInstanceOf(Unavailable.class)
-        .hasMessageContainingAll("host e was not removed", "Partition 1 has no quorum", ClusterControl.RESCUE);
+        .hasMessageContainingAll("host e was not removed", "Partition 1 has no quorum", Survival.RESCUE);
     survival("a b c", "d e f").requireQuorumsOf("a");
     founders = List.of(List.of("a"), List.of("d"));
     assertThat(status("a b c", "d e f").summary()).startsWith("Partition 1 has not begun yet");

@@ -58,10 +58,18 @@ class NodeLinkTest {
         (proxy, method, arguments) -> method.getName().equals("isFull") ? isFull : method.invoke(bus, arguments));
   }
 
+  @Message.Topic("echo")
+  private record Echo(String text) implements Message<String> {
+  }
+
+  @Message.Topic("silence")
+  private record Silence() implements Message<Void> {
+  }
+
   private NodeLink link(String node) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
     NodeLink link = new NodeLink(transport(node), node, other -> true, new ContextClock(context));
-    link.answer("echo", (from, arguments) -> Future.succeededFuture(Value.list(arguments.values())));
+    link.answer(Echo.class, (from, said) -> Future.succeededFuture(said.text));
     await(link.open(call -> {
       received.add(call);
       if (call.operation().equals("absent")) {
@@ -183,7 +191,7 @@ class NodeLinkTest {
   void callsUnderWayToANodeThatLeavesAreUnknownBecauseTheyMayHaveRun() {
     TestCall ofObject = forward("queue", "put");
     TestCall ofHost = forward("", "create");
-    Future<Value> question = asking.ask("answering", "silence");
+    Future<Void> question = asking.ask("answering", new Silence());
     Call there = arrived(2);
     asking.left("answering"); // it may only have been paused: it still runs what it was sent
     there.succeed(Value.none());
@@ -230,7 +238,7 @@ class NodeLinkTest {
     vertx.eventBus().send("holdfast.host.answering", LinkMessage.call(7, asked, 0),
         new DeliveryOptions().addHeader("from", "deaf"));
     arrived(1).succeed(Value.of("an item"));
-    await(answering.ask("answering", "echo"), "the link's context, behind the sending");
+    await(answering.ask("answering", new Echo("")), "the link's context, behind the sending");
     List<Value> answers = new CopyOnWriteArrayList<>();
     vertx.eventBus().<Buffer>consumer("holdfast.host.deaf", message -> LinkMessage.readAll(message.body(), 0,
         frame -> answers.add(frame.result)));
@@ -274,8 +282,7 @@ class NodeLinkTest {
     DeliveryOptions from = new DeliveryOptions().addHeader("from", "asking");
     hostile.forEach(body -> vertx.eventBus().send("holdfast.host.answering", body, from));
     vertx.eventBus().send("holdfast.host.answering", Buffer.buffer());
-    assertThat(await(asking.ask("answering", "echo", Value.of(1)), "an answer after them"))
-        .isEqualTo(Value.list(Value.of(1)));
+    assertThat(await(asking.ask("answering", new Echo("hello")), "an answer after them")).isEqualTo("hello");
     assertThat(received).isEmpty();
   }
 }

@@ -1,0 +1,312 @@
+package io.holdfast.host.session;
+
+import io.holdfast.host.link.Message;
+import io.holdfast.host.link.Messenger;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.session.SessionMessages.Checked;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.MemoryJournal;
+import io.holdfast.model.ClientId;
+import io.holdfast.model.Sender;
+import io.holdfast.object.SessionLedger.Client;
+import io.holdfast.wire.LruMap;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The ledgers of a node: its own, and one for each partition that it leads. It gives them their messages, and asks for
+ * them.
+ *
+ * <p><b>A ledger asks, and partition 0 answers.</b> It asks when it first meets a session, when either has a new
+ * leader, when it gets a hint, and now and then. So a lost message costs only time.
+ *
+ * <p><b>Floors.</b> A client confirms an answer with its next call, which may go to another partition. So before an
+ * item goes back that an ended session has not confirmed, all partitions are asked for its last floor. Each of them
+ * stores the end before it answers, and so acknowledges no later call.
+ */
+@ApiStatus.Internal
+public final class Ledgers {
+  /** How often objects are told which stored answers clients have received. */
+  public static final long SWEEP_EVERY_MS = 1_000;
+  private static final Logger logger = LoggerFactory.getLogger(Ledgers.class);
+  /** A floor takes two sweeps from the node of its client to a partition. */
+  private static final long LATELY_MS = 3 * SWEEP_EVERY_MS;
+  private static final int LOOKS_TO_ASK_ALL = 15;
+  private static final int ENDED_NAMES = 1_000;
+
+  private final Messenger messenger;
+  private final Scheduler clock;
+  private final Ledger.Node node = new OfNode();
+  private final Ledger own;
+  private final Map<Integer, Ledger> led = new ConcurrentHashMap<>(); // by partition
+  /** What clients were called whose sessions have ended: a queue still says who took its last item. */
+  private final Map<String, String> endedNames = Collections.synchronizedMap(new LruMap<>(ENDED_NAMES));
+  private final Map<String, Future<Long>> lastFloors = new HashMap<>(); // being asked for
+  private final Promise<Leases> firstLeases = Promise.promise(); // a single host takes clients while it starts
+  private volatile int maxSessions;
+  private Future<Leases> leases = firstLeases.future();
+  private Future<?> reported = Future.succeededFuture();
+  private int looks;
+
+  private interface LeasesHandler<M, A> {
+    Future<A> answer(Leases leases, String from, M message);
+  }
+
+  public Ledgers(Messenger messenger, Scheduler clock, int maxSessions) {
+    this.messenger = messenger;
+    this.clock = clock;
+    this.maxSessions = maxSessions;
+    own = make(Ledger.MEMORY);
+    own.open(new SessionRegistry(), new MemoryJournal(clock::wallMs));
+    own.restoring(Future.succeededFuture());
+
+    toLeases(SessionMessages.Open.class, Leases::open);
+    toLeases(SessionMessages.Find.class, Leases::find);
+    toLeases(SessionMessages.Attach.class, Leases::attach);
+    toLeases(SessionMessages.Detached.class, Leases::detached);
+    toLeases(SessionMessages.End.class, Leases::end);
+    toLeases(SessionMessages.Floors.class, Leases::floors);
+    toLeases(SessionMessages.Enlist.class, Leases::enlist);
+    toLeases(SessionMessages.Check.class, Leases::check);
+
+    toLedger(SessionMessages.Last.class, (ledger, said) -> ledger.end(said.id(), said.floor()));
+    toLedger(SessionMessages.Settle.class, (ledger, said) -> ledger.settle(said.id(), said.operation(), said.calls()));
+    toLedger(SessionMessages.SettleIn.class,
+        (ledger, said) -> ledger.settle(said.id(), said.operation(), said.calls()));
+    toLedger(SessionMessages.OutboxFloor.class,
+        (ledger, said) -> ledger.keepFloor(new Sender.OtherOutbox(said.partition()), said.floor()));
+    toLedger(SessionMessages.Hint.class, (ledger, said) -> {
+      said.ids().forEach(ledger::askAbout);
+      return Future.succeededFuture();
+    });
+
+    messenger.answer(SessionMessages.SettleHere.class,
+        (from, said) -> own.settle(said.id(), said.operation(), said.calls()));
+    messenger.answer(SessionMessages.Ended.class, (from, said) -> {
+      endHere(said.id(), said.floor());
+      return Future.succeededFuture();
+    });
+    messenger.answer(SessionMessages.Presence.class, (from, said) -> {
+      own.presence(said.id(), said.isAway());
+      return Future.succeededFuture();
+    });
+  }
+
+  private <M extends Message<A>, A> void toLeases(Class<M> kind, LeasesHandler<M, A> handler) {
+    messenger.answerAsLeader(kind, partition -> (from, said) -> leases.compose(now -> handler.answer(now, from, said)));
+  }
+
+  private <M extends Message<A>, A> void toLedger(Class<M> kind, BiFunction<Ledger, M, Future<A>> handler) {
+    messenger.answerAsLeader(kind, partition -> (from, said) -> of(partition).map(ledger -> handler.apply(ledger, said))
+        .orElseGet(() -> Future.failedFuture(NodeLink.ELSEWHERE)));
+  }
+
+  // ---------------------------------------------------------------- which there are
+
+  /** That of this node's clients, and of the objects in its memory. */
+  public Ledger own() {
+    return own;
+  }
+
+  /** Empty unless this node leads that partition. */
+  public Optional<Ledger> of(int partition) {
+    return Optional.ofNullable(led.get(partition));
+  }
+
+  /** For the objects that are being replayed, and may run in the next term. */
+  public Ledger make(int partition) {
+    return new Ledger(partition, node, messenger, clock);
+  }
+
+  /** That term begins. */
+  public void lead(Ledger ledger, SessionRegistry ofLog, Journal ofTerm) {
+    ledger.open(ofLog, ofTerm);
+    Ledger before = led.put(ledger.partition(), ledger);
+    assert before == null : clock.defect("the ledger of the last term was not discarded");
+    clock.run(() -> {
+      if (ledger.partition() > 0) {
+        ledger.askAbout(any -> true);
+      } else {
+        leases = Future.succeededFuture(new Leases(ledger, messenger, clock, this::maxSessions));
+        firstLeases.tryComplete(leases.result());
+      }
+    });
+  }
+
+  /** It has ended. */
+  public void discard(Ledger ledger) {
+    ledger.discard();
+    if (led.remove(ledger.partition(), ledger) && ledger.partition() == 0) {
+      clock.run(() -> {
+        leases.result().stopTimers();
+        leases = Future.failedFuture(NodeLink.ELSEWHERE);
+      });
+    }
+  }
+
+  /** That node has left the cluster. On the core's thread. */
+  public void left(String other) {
+    if (leases.succeeded()) {
+      leases.result().left(other);
+    }
+  }
+
+  int maxSessions() {
+    return maxSessions;
+  }
+
+  void setMaxSessions(int most) {
+    maxSessions = most;
+  }
+
+  /** The session in this node's own ledger, and in that of partition 0 if that is here. */
+  List<Session> copies(String id) {
+    Ledger first = led.get(0);
+    return Stream.of(own.find(id), first == null ? null : first.find(id)).filter(Objects::nonNull).toList();
+  }
+
+  // ---------------------------------------------------------------- now and then
+
+  /** Tells objects which stored answers clients have received, and notices who made calls. On any thread. */
+  public synchronized void sweep() {
+    own.sweep();
+    led.values().forEach(Ledger::sweep);
+  }
+
+  /** Call it after a sweep, every {@link #SWEEP_EVERY_MS}, on the core's thread. */
+  public void look() {
+    long latelyMs = clock.nowMs() - LATELY_MS; // after a call, the session may confirm the answer elsewhere
+    if (++looks % LOOKS_TO_ASK_ALL == 0 && !messenger.isAlone()) {
+      askAboutAll();
+    }
+    further().forEach(ledger -> ledger.askAbout(session -> session.lastCallHereMs() > latelyMs));
+    if (messenger.partitions() > 1 && reported.isComplete() && !messenger.leads(0)) {
+      reported = IdBatches.inParts(own.all().filter(Session::takeFloorNews)
+          .map(session -> new SessionMessages.Floor(session.id(), session.floor())).toList(),
+          floors -> messenger.askLeader(0, new SessionMessages.Floors(floors)));
+    }
+  }
+
+  void askAboutAll() {
+    Stream.concat(Stream.of(own), further()).forEach(ledger -> ledger.askAbout(any -> true));
+  }
+
+  private Stream<Ledger> further() {
+    return led.values().stream().filter(ledger -> ledger.partition() > 0);
+  }
+
+  // ---------------------------------------------------------------- questions, and what follows from the answers
+
+  private Future<?> enlist(List<String> ids) {
+    return messenger.askLeader(0, new SessionMessages.Enlist(ids)).andThen(answer -> {
+      if (answer.succeeded()) {
+        Set<String> ended = Set.copyOf(answer.result().ended());
+        Set<String> away = Set.copyOf(answer.result().away());
+        for (String id : ids) {
+          if (ended.contains(id)) {
+            endHere(id, 0);
+          } else {
+            own.presence(own.findOrAdd(id).id(), away.contains(id));
+          }
+        }
+      }
+    });
+  }
+
+  /** A client of this node that still uses the session is disconnected. It connects again, and gets another. */
+  private void endHere(String id, long floor) {
+    Session session = own.find(id);
+    if (session != null) {
+      Session.Attachment attachment = session.attachment();
+      own.end(id, floor);
+      if (attachment != null) {
+        attachment.displaced();
+      }
+    }
+  }
+
+  private Future<?> check(Ledger ledger, List<String> ids) {
+    return messenger.askLeader(0, new SessionMessages.Check(ledger.partition(), ids)).onSuccess(answers -> {
+      for (int i = 0; i < ids.size() && ledger.isOpen(); i++) {
+        Session session = ledger.find(ids.get(i));
+        Checked said = answers.get(i);
+        if (session != null && said.isAway() != null) {
+          session.learn(said.floor(), clock.nowMs() - said.silentMs());
+          session.client(said.client());
+          ledger.presence(session.id(), said.isAway());
+        } else if (session != null && !session.hasEnded()) {
+          ledger.end(session.id(), said.floor());
+        }
+      }
+    });
+  }
+
+  private Future<Long> lastFloorAt(int partition, String id, long floor) {
+    AtomicBoolean hasWarned = new AtomicBoolean();
+    return messenger.insist(() -> messenger.askLeader(partition, new SessionMessages.Last(id, floor)), failure -> {
+      if (!hasWarned.getAndSet(true)) {
+        logger.warn("items that the client {} has taken and not confirmed go back when partition {} can say whether it "
+            + "has confirmed them: {}", ClientId.of(id), partition, failure.getMessage());
+      }
+      return true;
+    });
+  }
+
+  private final class OfNode implements Ledger.Node {
+    @Override
+    public List<Session> copies(String id) {
+      return Ledgers.this.copies(id);
+    }
+
+    @Override
+    public Future<?> ask(Ledger ledger, List<String> ids) {
+      return ledger == own ? enlist(ids) : check(ledger, ids);
+    }
+
+    /** It fails only when this node stops, and so do the objects that wait for it. */
+    @Override
+    public Future<Long> endEverywhere(String id, long floor) {
+      return Future.future(known -> clock.run(() -> lastFloors.computeIfAbsent(id, first -> Future.all(
+          IntStream.range(0, messenger.partitions()).mapToObj(partition -> lastFloorAt(partition, id, floor)).toList())
+          .map(all -> Collections.max(all.<Long>list())).onComplete(done -> clock.run(() -> lastFloors.remove(id))))
+          .onSuccess(known::complete)));
+    }
+
+    /** A node that only borrows the session does not hear of its calls elsewhere. */
+    @Override
+    public Client client(String id, Session inPartition) {
+      if (!(Sender.of(id) instanceof Sender.Client)) {
+        return id == null ? Client.UNKNOWN : new Client("a message of an actor", Optional.empty());
+      }
+      List<Session> all = Stream.concat(copies(id).stream(), Stream.ofNullable(inPartition)).toList();
+      boolean hearsAll = inPartition != null
+          || all.stream().anyMatch(one -> !(one.state() instanceof Session.Borrowed));
+      return new Client(all.stream().map(one -> one.client().name()).filter(name -> !name.isEmpty()).findFirst()
+          .orElseGet(() -> endedNames.getOrDefault(id, "")),
+          all.stream().filter(any -> hearsAll).map(one -> clock.nowMs() - one.lastCallMs()).min(Long::compare));
+    }
+
+    @Override
+    public void ended(Session session) {
+      if (!session.client().name().isEmpty()) {
+        endedNames.put(session.id(), session.client().name());
+      }
+    }
+  }
+}
