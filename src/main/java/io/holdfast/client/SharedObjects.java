@@ -397,7 +397,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * @return the results in the order of the calls
    */
   public Future<List<Object>> together(Consumer<Together> calls) {
-    Together together = new Together();
+    Together together = new Together(terms);
     Future<List<Object>> done;
     try {
       calls.accept(together);

@@ -24,9 +24,10 @@ public final class Together {
   private final List<Reference> objects = new ArrayList<>(); // of the calls, in their order
   private final Map<Integer, DictValue> conditions = new LinkedHashMap<>(); // by the number of their call
   private final List<Integer> used = new ArrayList<>(); // results that the next call takes
-  private CallTerms terms = CallTerms.NONE;
+  private CallTerms terms;
 
-  Together() {
+  Together(CallTerms terms) {
+    this.terms = terms;
   }
 
   /** The same object; its calls become part of the batch. If the proxy is guarded by a lock, the whole batch is. */

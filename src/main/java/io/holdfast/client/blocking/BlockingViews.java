@@ -58,7 +58,7 @@ public final class BlockingViews {
 
   /** As {@link #queue(String, Class)}, with options such as the capacity. */
   public <E> BlockingQueue<E> queue(String name, Class<E> itemType, QueueOptions options) {
-    return new QueueView<>(client, name, client.objects().queue(name, boxed(itemType), options));
+    return new QueueView<>(client, name, boxed(itemType), options);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
@@ -20,6 +21,7 @@ import java.util.Spliterators;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -197,7 +199,9 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   @Override
   public Set<Entry<K, V>> entrySet() {
-    return new SetView<>((key, value) -> new WritingEntry(convert.key(key), convert.value(value))) {
+    BiFunction<Value, Value, Entry<K, V>> element =
+        (key, value) -> new WritingEntry(convert.key(key), convert.value(value));
+    return new SetView<>(element) {
       @Override
       public boolean contains(Object other) {
         return other instanceof Entry<?, ?> entry && entry.getKey() != null && convert.isKey(entry.getKey())
@@ -208,6 +212,22 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
       public boolean remove(Object other) {
         return other instanceof Entry<?, ?> entry && entry.getKey() != null
             && MapView.this.remove(entry.getKey(), entry.getValue());
+      }
+
+      @Override
+      public boolean removeIf(Predicate<? super Entry<K, V>> filter) {
+        return removeTested(element, filter, Integer.MAX_VALUE);
+      }
+
+      @Override
+      public boolean removeAll(Collection<?> others) {
+        return size() > others.size() ? others.stream().map(this::remove).reduce(false, Boolean::logicalOr)
+            : removeIf(others::contains);
+      }
+
+      @Override
+      public boolean retainAll(Collection<?> others) {
+        return removeIf(Predicate.not(others::contains));
       }
     };
   }
@@ -229,10 +249,31 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   @Override
   public Collection<V> values() {
+    BiFunction<Value, Value, V> element = (key, value) -> convert.value(value);
     return new AbstractCollection<>() {
       @Override
       public Iterator<V> iterator() {
-        return new EntryIterator<>((key, value) -> convert.value(value));
+        return new EntryIterator<>(element);
+      }
+
+      @Override
+      public boolean remove(Object other) {
+        return removeTested(element, value -> Objects.equals(other, value), 1);
+      }
+
+      @Override
+      public boolean removeIf(Predicate<? super V> filter) {
+        return removeTested(element, filter, Integer.MAX_VALUE);
+      }
+
+      @Override
+      public boolean removeAll(Collection<?> others) {
+        return removeIf(others::contains);
+      }
+
+      @Override
+      public boolean retainAll(Collection<?> others) {
+        return removeIf(Predicate.not(others::contains));
       }
 
       @Override
@@ -250,6 +291,27 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
         MapView.this.clear();
       }
     };
+  }
+
+  /** Removes entries that pass the filter and still have the value that it saw. Returns true if there was one. */
+  private <T> boolean removeTested(BiFunction<Value, Value, T> element, Predicate<? super T> filter, int most) {
+    Objects.requireNonNull(filter);
+    int removed = 0;
+    for (DictPages pages = new DictPages(raw); removed < most && pages.hasNext();) {
+      List<Value> entry = pages.next().items();
+      if (filter.test(element.apply(entry.get(0), entry.get(1))) && deleteIf(entry.get(0), entry.get(1))) {
+        removed++;
+      }
+    }
+    return removed > 0;
+  }
+
+  private boolean deleteIf(Value key, Value stored) {
+    if (!EntryValues.hasNan(stored)) {
+      return Answer.of(() -> raw.removeIf(key, stored));
+    }
+    Value present = read(key); // the host cannot compare it, and removeIf(Double::isNaN) must work
+    return present != null && ValueJson.toText(present).equals(ValueJson.toText(stored)) && delete(key);
   }
 
   private boolean delete(Value key) {

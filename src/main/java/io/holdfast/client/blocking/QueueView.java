@@ -7,13 +7,16 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Wait;
+import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.AbstractQueue;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,11 +37,13 @@ final class QueueView<E> extends AbstractQueue<E> implements BlockingQueue<E> {
   private final BlockingClient client;
   private final String name;
   private final SharedQueue<E> queue;
+  private final QueueDrain<E> drain;
 
-  QueueView(BlockingClient client, String name, SharedQueue<E> queue) {
+  QueueView(BlockingClient client, String name, Class<E> itemType, QueueOptions options) {
     this.client = client;
     this.name = name;
-    this.queue = queue;
+    queue = client.objects().queue(name, itemType, options);
+    drain = new QueueDrain<>(client.objects(), client.objects().queue(name, Value.class, options), itemType);
   }
 
   // ---------------------------------------------------------------- put
@@ -156,17 +161,22 @@ final class QueueView<E> extends AbstractQueue<E> implements BlockingQueue<E> {
     if (target instanceof QueueView<?> other && other.client == client && other.name.equals(name)) {
       throw new IllegalArgumentException("the queue '" + name + "' cannot be drained into itself; pass another");
     }
+    boolean takesAll = target.getClass() == ArrayList.class || target.getClass() == LinkedList.class;
     int drained = 0;
     while (drained < most) {
-      int next = Math.min(MOST_AT_ONCE, most - drained);
-      List<E> items = Answer.of(() -> queue.drain(next));
-      if (items.isEmpty()) {
+      int moved = takesAll ? takeInto(target, most - drained) : drain.moveTo(target, most - drained);
+      if (moved == 0) {
         break;
       }
-      items.forEach(target::add);
-      drained += items.size();
+      drained += moved;
     }
     return drained;
+  }
+
+  private int takeInto(Collection<? super E> list, int most) {
+    List<E> items = Answer.of(() -> queue.drain(Math.min(MOST_AT_ONCE, most)));
+    list.addAll(items);
+    return items.size();
   }
 
   @Override

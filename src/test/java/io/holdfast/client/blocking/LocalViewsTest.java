@@ -8,15 +8,21 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.types.QueueOptions;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,7 +143,79 @@ class LocalViewsTest extends ViewContract {
     BlockingQueue<Long> numbers = objects.blocking().queue("misfit", Long.class);
     assertThatThrownBy(numbers::take).hasStackTraceContaining("anItemThatDoesNotFitStays")
         .isInstanceOfSatisfying(Failed.class, failure -> assertThat(failure.type()).isEqualTo("TypeError"));
+    assertThatThrownBy(() -> numbers.drainTo(new HashSet<>())).hasMessageContaining("stays in the queue");
     assertThat(numbers.size()).isEqualTo(1);
+  }
+
+  @Test
+  void aJobThatIsRefusedKeepsItsRoomAndItsKey() {
+    QueueOptions one = new QueueOptions().setMaxsize(1).setMaxDeliveries(1);
+    SharedQueue<String> proxy = objects.queue("refused", String.class, one);
+    await(proxy.putUnique("first", "key"));
+    proxy.put("waits for room");
+    BlockingQueue<String> jobs = objects.blocking().queue("refused", String.class, one);
+    assertThatThrownBy(() -> jobs.drainTo(Set.of())).isInstanceOf(UnsupportedOperationException.class);
+    assertThat(jobs).containsExactly("first");
+    assertThat(await(proxy.job("key"))).isPresent();
+  }
+
+  @Test
+  void aSmallerItemThatComesWhileAPriorityQueueIsDrainedStays() {
+    BlockingQueue<Integer> jobs = objects.blocking().queue("overtaken", Integer.class,
+        new QueueOptions().setKind(SharedQueue.Kind.PRIORITY));
+    jobs.add(5);
+    List<Integer> drained = new ArrayList<>() {
+      @Override
+      public boolean add(Integer item) {
+        return jobs.add(1) && super.add(item);
+      }
+    };
+    assertThat(jobs.drainTo(drained)).isEqualTo(1);
+    assertThat(drained).containsExactly(5);
+    assertThat(jobs).containsExactly(1);
+    assertThat(await(objects.queue("overtaken").leased())).isZero();
+  }
+
+  @Test
+  void anEntryThatIsRenewedAfterItsTestIsNotRemoved() {
+    ConcurrentMap<String, Object> map = objects.blocking().map("renewed", String.class, Object.class);
+    List<BiConsumer<Map<String, Object>, Predicate<Object>>> ways = List.of(
+        (view, test) -> view.values().removeIf(test),
+        (view, test) -> view.values().removeAll(setOf(test)),
+        (view, test) -> view.values().retainAll(setOf(test.negate())),
+        (view, test) -> view.entrySet().removeIf(test),
+        (view, test) -> view.entrySet().removeAll(setOf(test)),
+        (view, test) -> view.entrySet().retainAll(setOf(test.negate())),
+        (view, test) -> view.values().remove(setOf(test)));
+    for (Object expired : List.of("expired", Double.NaN)) {
+      for (BiConsumer<Map<String, Object>, Predicate<Object>> way : ways) {
+        map.clear();
+        map.put("kept", expired);
+        map.put("removed", expired);
+        way.accept(map, tested -> map.put("kept", "renewed") != null);
+        assertThat(map).as("way %d", ways.indexOf(way)).containsOnly(Map.entry("kept", "renewed"));
+      }
+    }
+  }
+
+  /** A large set that contains and equals whatever passes the test. */
+  private static Set<Object> setOf(Predicate<Object> test) {
+    return new HashSet<>(List.of(1, 2, 3)) {
+      @Override
+      public boolean contains(Object other) {
+        return test.test(other);
+      }
+
+      @Override
+      public boolean equals(Object other) {
+        return test.test(other);
+      }
+
+      @Override
+      public int hashCode() {
+        return 0;
+      }
+    };
   }
 
   @Test

@@ -8,8 +8,10 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.model.Wait;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedCounter;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -17,7 +19,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentMap;
@@ -95,6 +99,26 @@ abstract class ViewContract {
       String expected = putter.wasInterrupted() ? null : "second";
       assertThat(jobs.poll()).isEqualTo(expected);
     }
+  }
+
+  @Test
+  void jobsThatACollectionHasNoRoomForStay() {
+    SharedQueue<Integer> proxy = objects.queue("drained", Integer.class);
+    await(proxy.putMany(IntStream.range(0, 100).boxed().toList()));
+    BlockingQueue<Integer> jobs = objects.blocking().queue("drained", Integer.class);
+    BlockingQueue<Integer> few = new ArrayBlockingQueue<>(10);
+    assertThat(jobs.drainTo(few, 4)).isEqualTo(4);
+    assertThatThrownBy(() -> jobs.drainTo(few, 50)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> jobs.drainTo(few)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> jobs.drainTo(List.of())).isInstanceOf(UnsupportedOperationException.class);
+    assertThat(few).containsExactlyElementsOf(IntStream.range(0, 10).boxed().toList());
+    assertThat(jobs).containsExactlyElementsOf(IntStream.range(10, 100).boxed().toList());
+
+    await(proxy.shutdown());
+    assertThat(jobs.drainTo(new HashSet<>(), 1_000)).isEqualTo(90);
+    assertThat(await(proxy.leased())).isZero();
+    await(Future.all(IntStream.range(0, 99).mapToObj(i -> proxy.taskDone()).toList()));
+    assertThat(await(proxy.join(Wait.none()))).as("a job that is drained is not yet done").isFalse();
   }
 
   @Test
@@ -207,6 +231,8 @@ abstract class ViewContract {
     queue.put("job");
     assertThat(queue.remainingCapacity()).isEqualTo(Integer.MAX_VALUE);
     assertThat(queue.take()).isEqualTo("job");
+    queue.put("another");
+    assertThat(queue.drainTo(new HashSet<>())).isEqualTo(1);
     assertThat(views.map(prefix + "-map", String.class, Long.class).merge("n", 1L, Long::sum)).isEqualTo(1);
     return null;
   }
