@@ -67,7 +67,7 @@ public final class VertxBridge {
     return listening.map(actual -> new VertxBridge(bridge, actual));
   }
 
-  /** A published call would run once for each host of a cluster. */
+  /** Nobody would hear that a published call has failed. */
   private static void refusePublishing(BridgeEvent event) {
     event.complete(event.type() != BridgeEventType.PUBLISH);
   }

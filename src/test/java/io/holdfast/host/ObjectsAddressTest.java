@@ -3,13 +3,18 @@ package io.holdfast.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
 import io.holdfast.error.ErrorCode;
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -89,6 +94,49 @@ class ObjectsAddressTest {
     assertThat(request("holdfast.objects", "hits", op("add", new JsonArray().add(2)))).isEqualTo(6);
     assertThat(request("holdfast.object.hits", null, op("add", new JsonObject().put("amount", 2)))).isEqualTo(8);
     assertThat(request("holdfast.objects", "hits", new JsonObject().put("op", "get"))).isEqualTo(8);
+  }
+
+  @Test
+  void theWriteOfAProducerCompletesAndItsCallRunsOnce() {
+    request("holdfast.objects", null, op("create", new JsonArray().add("counter").add("hits")));
+    DeliveryOptions options = new DeliveryOptions().addHeader("object", "hits");
+    for (String address : List.of("holdfast.objects", "holdfast.object.hits")) {
+      join(vertx.eventBus().sender(address, options).write(op("add", null)));
+      join(vertx.eventBus().publisher(address, options).write(op("add", null)));
+    }
+    join(vertx.eventBus().sender("holdfast.sessions").write(new JsonObject().put("op", "open")));
+    assertThat(request("holdfast.object.hits", null, op("get", null))).isEqualTo(4);
+  }
+
+  @SharedType(value = "tally", doc = "An actor has no consumer, as an object on another host has none here.")
+  public interface Tally {
+    @Operation("Counts.")
+    Future<Integer> add();
+  }
+
+  public static final class TallyActor extends Actor<TallyActor.State> implements Tally {
+    public record State(int count) {
+    }
+
+    @Override
+    protected State initial() {
+      return new State(0);
+    }
+
+    @Override
+    public Future<Integer> add() {
+      setState(new State(state().count() + 1));
+      return Future.succeededFuture(state().count());
+    }
+  }
+
+  @Test
+  void aCallWithoutAReplyReachesAnActor() {
+    join(vertx.deployVerticle(Actors.of(TallyActor.class)));
+    join(vertx.eventBus().sender("holdfast.object.tally/1").write(op("add", null)));
+    join(vertx.eventBus().publisher("holdfast.object.tally/1").write(op("add", null)));
+    vertx.eventBus().send("holdfast.object.tally/1", op("add", null));
+    assertThat(request("holdfast.object.tally/1", null, op("add", null))).isEqualTo(4);
   }
 
   @Test

@@ -100,17 +100,23 @@ public final class ObjectsAddress {
   /** Messages sent here stay here: the router knows the way, and hears when a host dies; the event bus does not. */
   private void takeHere(DeliveryContext<Object> delivery) {
     Message<Object> message = delivery.message();
-    switch (delivery.send() ? message.address() : "") {
+    switch (message.address()) { // also of a published one, which would else run once for each host, or never
       case OBJECTS -> receiveCall(message, delivery.body()); // not message.body(): it has none before it is sent
       case SESSIONS -> receiveSession(message, delivery.body());
       default -> {
-        String object = delivery.send() ? routed(message.address()) : null;
+        String object = routed(message.address());
         if (object == null) {
           delivery.next();
-        } else {
-          BusCall.receiveAtItsAddress(message, delivery.body(), object, clock.nowMs(), router::call);
+          return;
         }
+        BusCall.receiveAtItsAddress(message, delivery.body(), object, clock.nowMs(), router::call);
       }
+    }
+    if (message.replyAddress() == null) {
+      WriteFuture.complete(delivery);
+    }
+    if (!delivery.send() && message.address().startsWith(ObjectVerticle.ADDRESS_PREFIX)) {
+      delivery.next(); // other consumers may listen there
     }
   }
 
