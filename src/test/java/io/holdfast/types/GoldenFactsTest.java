@@ -60,7 +60,7 @@ class GoldenFactsTest {
         new ScheduleFact.Connected("session"), new ScheduleFact.Counted(9),
         new ScheduleFact.Progress("nightly", 2, 1, 1, 1, Optional.empty()),
         new ScheduleFact.Running(1, "nightly", call), new ScheduleFact.Terms("one", 120_000, Optional.of(5L)),
-        new ScheduleFact.Paused("one"), new ScheduleFact.Resumed("one")));
+        new ScheduleFact.Paused("one"), new ScheduleFact.Resumed("one"), new ScheduleFact.BothDays("one")));
     return facts;
   }
 

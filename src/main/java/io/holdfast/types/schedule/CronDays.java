@@ -9,14 +9,15 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The two fields of a cron expression that choose days. If both name days, a day of either counts, as in crontab. */
+/** The two fields of a cron expression that choose days. */
 final class CronDays {
   private static final Pattern LAST_DAY = Pattern.compile("L(?:-(\\d+))?(W)?");
   private static final Pattern NEAREST_WORKDAY = Pattern.compile("(\\d+)W");
   private static final Pattern OF_THE_MONTH = Pattern.compile("(\\w+)(?:L|#([1-5]))");
   private static final int WEEK = 7;
 
-  private final List<Predicate<LocalDate>> rules = new ArrayList<>(); // none for every day
+  private final List<Predicate<LocalDate>> monthRules = new ArrayList<>(); // none if the field is open
+  private final List<Predicate<LocalDate>> weekRules = new ArrayList<>();
 
   /** @throws IllegalArgumentException when a field cannot be read */
   CronDays(String ofMonth, String ofWeek, CronField week) {
@@ -25,14 +26,14 @@ final class CronDays {
       for (String part : ofMonth.split(",", -1)) {
         addOfMonth(part, days);
       }
-      rules.add(date -> days.get(date.getDayOfMonth()));
+      monthRules.add(date -> days.get(date.getDayOfMonth()));
     }
     if (!isAny(ofWeek)) {
       BitSet days = new BitSet();
       for (String part : ofWeek.split(",", -1)) {
         addOfWeek(part.equals("L") ? "SAT" : part, week, days);
       }
-      rules.add(date -> days.get(week.least() + sinceSunday(date)));
+      weekRules.add(date -> days.get(week.least() + sinceSunday(date)));
     }
   }
 
@@ -46,11 +47,11 @@ final class CronDays {
     if (last.matches()) {
       int before = last.group(1) == null ? 0 : CronField.DAY.number(last.group(1));
       boolean works = last.group(2) != null;
-      rules.add(date -> works ? isNearestWorkday(date, date.lengthOfMonth() - before)
+      monthRules.add(date -> works ? isNearestWorkday(date, date.lengthOfMonth() - before)
           : date.getDayOfMonth() == date.lengthOfMonth() - before);
     } else if (nearest.matches()) {
       int day = CronField.DAY.number(nearest.group(1));
-      rules.add(date -> isNearestWorkday(date, day));
+      monthRules.add(date -> isNearestWorkday(date, day));
     } else {
       CronField.DAY.add(part, days);
     }
@@ -72,8 +73,8 @@ final class CronDays {
     if (one.matches()) {
       int weekday = (week.number(one.group(1)) - week.least()) % WEEK;
       int nth = one.group(2) == null ? 0 : Integer.parseInt(one.group(2));
-      rules.add(date -> sinceSunday(date) == weekday && (nth == 0 ? date.getDayOfMonth() + WEEK > date.lengthOfMonth()
-          : (date.getDayOfMonth() - 1) / WEEK + 1 == nth));
+      weekRules.add(date -> sinceSunday(date) == weekday && (nth == 0
+          ? date.getDayOfMonth() + WEEK > date.lengthOfMonth() : (date.getDayOfMonth() - 1) / WEEK + 1 == nth));
     } else {
       week.add(part, days);
     }
@@ -83,7 +84,18 @@ final class CronDays {
     return date.getDayOfWeek().getValue() % WEEK;
   }
 
-  boolean has(LocalDate date) {
+  /** Whether neither field is open. */
+  boolean namesBoth() {
+    return !monthRules.isEmpty() && !weekRules.isEmpty();
+  }
+
+  /** @param needsBoth if both fields name days: whether the date must be in both, or in either */
+  boolean has(LocalDate date, boolean needsBoth) {
+    return namesBoth() && !needsBoth ? isIn(monthRules, date) || isIn(weekRules, date)
+        : isIn(monthRules, date) && isIn(weekRules, date);
+  }
+
+  private static boolean isIn(List<Predicate<LocalDate>> rules, LocalDate date) {
     return rules.isEmpty() || rules.stream().anyMatch(rule -> rule.test(date));
   }
 }

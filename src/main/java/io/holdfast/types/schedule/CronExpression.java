@@ -36,6 +36,7 @@ final class CronExpression {
   private final BitSet months;
   private final BitSet years;
   private final boolean isOfAnyHour;
+  private final boolean hasSixFields;
 
   /**
    * Reads an expression, or several in one: {@code 0 7 * * * || 30 8 * * *}, or the same as {@code 0|30 7|8 * * *}.
@@ -68,6 +69,7 @@ final class CronExpression {
       }
       // Quartz, where Sunday is 1, needs a ? for the day of the month if it is given days of the week
       boolean isQuartz = fields.size() == 7 || fields.size() == 6 && fields.get(3).equals("?");
+      hasSixFields = fields.size() == 6;
       if (fields.size() == 5) {
         fields.add(0, "0");
       }
@@ -89,8 +91,17 @@ final class CronExpression {
     return isOfAnyHour;
   }
 
-  /** The first of its times after this one; empty if there is none. */
-  Optional<LocalDateTime> after(LocalDateTime from) {
+  /** Whether it names both kinds of days in the form of node-cron and Spring, where a date must be in both. */
+  boolean asksForBothDays() {
+    return hasSixFields && days.namesBoth();
+  }
+
+  /**
+   * The first of its times after this one; empty if there is none.
+   *
+   * @param bothDays false to take a day of either kind in all forms, as crontab does
+   */
+  Optional<LocalDateTime> after(LocalDateTime from, boolean bothDays) {
     LocalDateTime time = from.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     while (time.getYear() < years.length()) {
       LocalDate date = time.toLocalDate();
@@ -98,7 +109,7 @@ final class CronExpression {
         time = date.withDayOfYear(1).plusYears(1).atStartOfDay();
       } else if (!months.get(time.getMonthValue())) {
         time = date.withDayOfMonth(1).plusMonths(1).atStartOfDay();
-      } else if (!days.has(date)) {
+      } else if (!days.has(date, bothDays && hasSixFields)) {
         time = date.plusDays(1).atStartOfDay();
       } else if (!hours.get(time.getHour())) {
         time = time.truncatedTo(ChronoUnit.HOURS).plusHours(toNext(hours, time.getHour(), CronField.HOUR));

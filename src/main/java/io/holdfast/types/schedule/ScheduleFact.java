@@ -66,6 +66,14 @@ public sealed interface ScheduleFact {
     }
   }
 
+  /**
+   * The job that was just planned runs on dates that are in both day fields of its expression with six fields. Jobs of
+   * version 0.3 lack this fact, and keep running on those of either field.
+   */
+  @SinceProtocol(4)
+  record BothDays(String name) implements ScheduleFact, Bookkeeping {
+  }
+
   /** The job does not run until it is resumed or removed, also if it is planned anew. */
   @SinceProtocol(3)
   record Paused(String name) implements ScheduleFact {

@@ -8,6 +8,7 @@ import io.holdfast.object.Holding;
 import io.holdfast.overview.Who;
 import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedSchedule;
+import io.holdfast.types.schedule.ScheduleFact.BothDays;
 import io.holdfast.types.schedule.ScheduleFact.Planned;
 import io.holdfast.types.schedule.ScheduleFact.Progress;
 import io.holdfast.types.schedule.ScheduleFact.Terms;
@@ -76,7 +77,8 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
   public Future<Boolean> cron(String name, String expression, ObjectCall call, String zone, Missed missed,
       Optional<Long> timeLimitMs) {
     ScheduleTimes times = new ScheduleTimes(expression, zone);
-    long firstMs = times.after(wallMs());
+    boolean bothDays = times.asksForBothDays() && getsBothDays(name, expression, zone);
+    long firstMs = (bothDays ? new ScheduleTimes(expression, zone, true) : times).after(wallMs());
     if (firstMs == ScheduleFact.NEVER) {
       throw new BadArguments("'" + expression + "' never comes; check the day, the month and the year");
     }
@@ -85,7 +87,25 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
       requireCommittable(terms);
     }
     return plan(new Planned(name, call, Optional.empty(), Optional.of(expression), Optional.of(zone), missed, firstMs),
-        terms);
+        terms).map(isPlanned -> {
+          if (isPlanned && bothDays) {
+            commit(new BothDays(name));
+          }
+          return isPlanned;
+        });
+  }
+
+  /**
+   * A job keeps the days that it has for as long as it keeps its expression. If no date is in both fields, the program
+   * was written for version 0.3, and means either.
+   */
+  private boolean getsBothDays(String name, String expression, String zone) {
+    Job before = state.jobs.get(name);
+    if (before != null && before.plan().cron().equals(Optional.of(expression))) {
+      return state.bothDays.contains(name);
+    }
+    return canCommit(new BothDays(name))
+        && new ScheduleTimes(expression, zone, true).after(wallMs()) != ScheduleFact.NEVER;
   }
 
   private static Terms terms(String name, Optional<Long> timeLimitMs, Optional<Long> delayMs) {
@@ -186,7 +206,8 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
 
   private ScheduledJob shown(Job job) {
     Progress now = job.progress();
-    return new ScheduledJob(job.plan().name(), job.plan().call(), job.plan().when(), time(now.nextMs()),
+    String when = job.plan().when() + (state.bothDays.contains(job.name()) ? ", if both days match" : "");
+    return new ScheduledJob(job.plan().name(), job.plan().call(), when, time(now.nextMs()),
         state.runs(job.name()), now.runs(), time(now.lastMs()), now.error(), state.paused.contains(job.name()),
         job.terms().timeLimitMs());
   }

@@ -168,7 +168,8 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
       return ms -> plan.firstMs() + (Math.floorDiv(ms - plan.firstMs(), everyMs) + 1) * everyMs;
     } else if (plan.cron().isPresent()) {
       try {
-        return new ScheduleTimes(plan.cron().get(), plan.zone().orElseThrow())::after;
+        return new ScheduleTimes(plan.cron().get(), plan.zone().orElseThrow(),
+            state.bothDays.contains(plan.name()))::after;
       } catch (BadArguments unknownHere) { // such as a zone that the JDK of another host had
         reportFailed("plans", "The next time of the job '" + plan.name() + "' is unknown: " + unknownHere.getMessage()
             + ". Plan the job again.");

@@ -1,6 +1,7 @@
 package io.holdfast.types.schedule;
 
 import io.holdfast.types.schedule.ScheduleFact.Began;
+import io.holdfast.types.schedule.ScheduleFact.BothDays;
 import io.holdfast.types.schedule.ScheduleFact.Connected;
 import io.holdfast.types.schedule.ScheduleFact.Counted;
 import io.holdfast.types.schedule.ScheduleFact.Ended;
@@ -42,6 +43,7 @@ final class ScheduleState {
   final ScheduleOrder order; // of those that will run again, and neither run now nor are paused
   final NavigableMap<Long, Running> running = new TreeMap<>(); // by number
   final Set<String> paused = new TreeSet<>();
+  final Set<String> bothDays = new TreeSet<>();
   /** How many calls each name has without an answer. More than one only in the journals of earlier versions. */
   private final Map<String, Integer> busy = new HashMap<>();
   private long calls;
@@ -71,11 +73,14 @@ final class ScheduleState {
 
   void apply(ScheduleFact fact) {
     if (fact instanceof Planned plan) {
+      undos.remove(bothDays, plan.name());
       put(new Job(plan, Terms.usual(plan.name()),
           new Progress(plan.name(), plan.firstMs(), 0, 0, NEVER, Optional.empty())));
     } else if (fact instanceof Terms terms) {
       Job job = jobs.get(terms.name());
       put(new Job(job.plan(), terms, job.progress()));
+    } else if (fact instanceof BothDays both) {
+      undos.add(bothDays, both.name());
     } else if (fact instanceof Removed removed) {
       remove(removed.name());
     } else if (fact instanceof Paused pause) {
@@ -159,6 +164,7 @@ final class ScheduleState {
   private void remove(String name) {
     order.remove(undos.remove(jobs, name));
     undos.remove(paused, name);
+    undos.remove(bothDays, name);
   }
 
   private void count(long now) {
@@ -173,7 +179,7 @@ final class ScheduleState {
     return Stream.of(Stream.of(new Counted(calls), new Connected(session)), running.values().stream(),
         jobs.values().stream().flatMap(job -> job.terms().isUsual() ? Stream.of(job.plan(), job.progress())
             : Stream.of(job.plan(), job.terms(), job.progress())),
-        paused.stream().map(Paused::new))
+        paused.stream().map(Paused::new), bothDays.stream().map(BothDays::new))
         .flatMap(part -> part);
   }
 }

@@ -18,9 +18,18 @@ final class ScheduleTimes {
   private final List<CronExpression> expressions;
   private final ZoneRules rules;
   private final boolean runsOn;
+  private final boolean bothDays;
 
-  /** @throws BadArguments when the expression or the zone cannot be read */
   ScheduleTimes(String expression, String zone) {
+    this(expression, zone, false);
+  }
+
+  /**
+   * @param bothDays whether the job has {@link ScheduleFact.BothDays}
+   * @throws BadArguments when the expression or the zone cannot be read
+   */
+  ScheduleTimes(String expression, String zone, boolean bothDays) {
+    this.bothDays = bothDays;
     expressions = CronExpression.allOf(expression);
     try {
       rules = ZoneId.of(zone).getRules();
@@ -36,8 +45,13 @@ final class ScheduleTimes {
     return expressions.stream().allMatch(CronExpression::isOfProtocol2);
   }
 
+  /** See {@link CronExpression#asksForBothDays}. */
+  boolean asksForBothDays() {
+    return expressions.stream().anyMatch(CronExpression::asksForBothDays);
+  }
+
   private Optional<LocalDateTime> next(LocalDateTime from) {
-    return expressions.stream().flatMap(each -> each.after(from).stream()).min(Comparator.naturalOrder());
+    return expressions.stream().flatMap(each -> each.after(from, bothDays).stream()).min(Comparator.naturalOrder());
   }
 
   /** The first time after this one, both in milliseconds since 1970; {@link ScheduleFact#NEVER} if there is none. */

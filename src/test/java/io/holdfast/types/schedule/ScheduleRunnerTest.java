@@ -15,9 +15,14 @@ import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +34,8 @@ class ScheduleRunnerTest {
   private static final long MINUTE = 60_000;
   private static final long DAY = 24 * 60 * MINUTE;
   private static final long YEAR = 365 * DAY;
+  private static final Predicate<LocalDate> FIRST_MONDAY =
+      day -> day.getDayOfMonth() <= 7 && day.getDayOfWeek() == DayOfWeek.MONDAY;
 
   private ObjectKit kit = ObjectKit.of(ScheduleObject.class);
 
@@ -261,6 +268,44 @@ class ScheduleRunnerTest {
   }
 
   // ---------------------------------------------------------------- hosts of an earlier version
+
+  /** Plans a job, and returns the days of its next three runs. */
+  private List<LocalDate> daysOf(String expression, String queue) {
+    call("cron", "job", expression, put(queue));
+    succeed();
+    List<LocalDate> days = new ArrayList<>();
+    while (days.size() < 3) {
+      long nextMs = ((IntValue) of("job", "next_ms")).value();
+      days.add(LocalDate.ofEpochDay(nextMs / DAY));
+      moveClock(nextMs - kit.clock().wallMs());
+      kit.passTime(2 * MINUTE);
+    }
+    assertThat(days).doesNotHaveDuplicates();
+    return days;
+  }
+
+  @Test
+  void sixFieldsNeedBothDaysAndTheOtherFormsEither() {
+    assertThat(daysOf("0 0 9 1-7 * MON", "jobs")).allMatch(FIRST_MONDAY);
+    assertThat(call("cron", "job", "0 0 9 1-7 * MON", PUT)).isEqualTo(Value.of(false));
+    assertThat(daysOf("0 0 9 1-7 * MON", "others")).allMatch(FIRST_MONDAY);
+    assertThat(of("job", "when")).isEqualTo(Value.of("0 0 9 1-7 * MON in UTC, if both days match"));
+    kit.verify();
+    for (String either : List.of("0 9 1-7 * MON", "0 0 9 1-7 * MON *", "0 0 9 1-7 * MON#2")) {
+      assertThat(daysOf(either, "jobs")).as(either).anyMatch(FIRST_MONDAY.negate());
+    }
+  }
+
+  @Test
+  void aJobOfVersion03KeepsEitherDayUntilItIsRemoved() {
+    kit.faults().protocol(3);
+    call("cron", "job", "0 0 9 1-7 * MON", PUT);
+    kit.faults().protocol(4);
+    assertThat(call("cron", "job", "0 0 9 1-7 * MON", PUT)).isEqualTo(Value.of(false));
+    assertThat(daysOf("0 0 9 1-7 * MON", "others")).anyMatch(FIRST_MONDAY.negate());
+    call("remove", "job");
+    assertThat(daysOf("0 0 9 1-7 * MON", "jobs")).allMatch(FIRST_MONDAY);
+  }
 
   @Test
   void aLogOfProtocol2TakesWhatItTookAndNothingElse() {
