@@ -10,6 +10,7 @@ const { Caller, Target } = require('./shared-object.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
 const { together } = require('./together.js');
+const { Unmade } = require('./unmade.js');
 const { Reference } = require('./values.js');
 
 const DEFAULT_PORT = 7870;
@@ -82,6 +83,7 @@ async function connect(address, options = {}) {
 class Holdfast {
   #session;
   #holders = 0;
+  #unmade = new Unmade();
 
   constructor(session) {
     this.#session = session;
@@ -92,8 +94,13 @@ class Holdfast {
   object(type, name, options) {
     if (typeof name === 'object' && options === undefined) return this.object(type, undefined, name);
     const isByName = name !== undefined && name !== null;
-    return this.#proxy(type, new Target(async () => referenceTo(await this.host.create(type, name, options)),
-      { isByName }));
+    const target = new Target(async () => {
+      const made = referenceTo(await this.host.create(type, name, options));
+      this.#unmade.made(name);
+      return made;
+    }, { isByName });
+    if (isByName) this.#unmade.add(name, target);
+    return this.#proxy(type, target);
   }
 
   /** The actor of this type and key. Its first call makes it. */
@@ -130,6 +137,7 @@ class Holdfast {
 
   /** Each proxy is a holder of its own: two proxies of one lock exclude each other. */
   #proxy(type, target) {
+    if (type === 'schedule') target.unmade = this.#unmade;
     const holder = TYPES[type]?.lost === undefined ? undefined
       : { name: `proxy-${++this.#holders}`, hold: new Hold(this.#session) };
     return new (PROXIES[type] ?? HostedObject)(new Caller(this.#session, holder), target);

@@ -23,6 +23,7 @@ class Operation {
     this.name = name;
     this.parameters = parameters;
     this.wait = parameters?.indexOf('wait') ?? -1;
+    this.planned = parameters?.indexOf('call') ?? -1;
     this.holds = /^(acquire|lease)/.test(name);
     this.releases = /^release/.test(name);
   }
@@ -63,6 +64,10 @@ const COMMON = Object.fromEntries(Object.entries({
 class Target {
   #search;
   #waiting;
+  #held; // a promise that calls wait for
+
+  /** Of a schedule: the objects that its client has yet to make. */
+  unmade;
 
   /**
    * @param {() => Promise<Reference>} search runs again after it failed
@@ -76,11 +81,33 @@ class Target {
 
   /** A target that means the present object alone. */
   pinned() {
-    return new Target(() => new Promise((resolve, reject) => this.use(resolve, reject)), { reference: this.reference });
+    const search = () => new Promise((resolve, reject) => this.use(resolve, reject));
+    return Object.assign(new Target(search, { reference: this.reference }), { unmade: this.unmade });
+  }
+
+  /** If the operation plans a job whose object is not made yet, makes that before this call and all later ones. */
+  prepare(operation, given) {
+    const making = this.unmade?.make(given[operation.planned]?.object);
+    if (!making) return;
+    const held = Promise.all([this.#held, making]);
+    this.#held = held;
+    held.then(() => {
+      if (this.#held === held) this.#held = undefined;
+    });
+  }
+
+  /** The reference, if a call can be sent to it at once. */
+  get ready() {
+    return this.#held ? undefined : this.reference;
   }
 
   /** @param {number} order the number of a call that was sent before, so that it keeps its place */
   use(send, fail, order = Infinity) {
+    if (this.#held) this.#held.then(() => this.#use(send, fail, order));
+    else this.#use(send, fail, order);
+  }
+
+  #use(send, fail, order) {
     if (this.reference) {
       send(this.reference);
     } else if (this.#waiting) {
@@ -150,6 +177,7 @@ class Caller {
     const { signal, guard, timeout = operation.timeout(given) } = this.#terms;
     signal?.throwIfAborted();
     if (guard?.signal?.aborted) throw guard.signal.reason; // the lock was lost
+    target.prepare(operation, given);
     const waits = operation.waits(given);
     const trace = this.#session.traceFields();
     let call;
@@ -200,7 +228,7 @@ class Caller {
       if (at.incarnation === gone?.call.incarnation) return Promise.reject(gone.error); // it still has the name
       return this.#session.call(Object.assign(call, { at, name: at.name, incarnation: at.incarnation }));
     };
-    if (target.reference) return send(target.reference);
+    if (target.ready) return send(target.ready);
     return new Promise((resolve, reject) => {
       call.reject = reject;
       target.use((found) => !this.#terms.signal?.aborted && resolve(send(found)), reject, gone?.call.number);
@@ -277,6 +305,7 @@ class SharedObject {
     record(Object.create(this, { [CALL]: { value: (operation, given) => {
       if (!send) throw new TypeError('the batch has been sent and takes no more calls');
       const index = calls.push(`{"op":${encode(operation.name)},"args":${operation.encode(given)}}`) - 1;
+      this.#target.prepare(operation, given);
       const answer = sent.then((results) => results[index]);
       answer.catch(() => {}); // whoever awaits the batch hears of it
       return answer;

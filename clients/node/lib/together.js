@@ -59,6 +59,7 @@ async function together(host, record) {
       throw new TypeError('a batch over several objects can only look at locks; acquire the lock before, '
         + 'and release it afterwards');
     }
+    target.prepare(operation, given);
     const use = [];
     const args = argumentsOf(operation, given.map((each, argument) => {
       if (!numbers.has(each)) return each;

@@ -44,6 +44,40 @@ test('options change in place, and a class of a worker keeps its method of that 
     [['change_options', [{ limit: 50 }]], ['changeOptions', ['A4']]]);
 });
 
+test('a job is planned after the object that it calls is made, and later calls stay behind it', async () => {
+  const plans = holdfast.schedule('plans');
+  await plans.size();
+  answers.batch = [true];
+  const ways = {
+    alone: (job) => plans.after('job', 0, job),
+    pinned: (job) => plans.with({ pinned: true }).every('job', 100, job),
+    batch: (job) => plans.batch((batch) => batch.at('job', 1, job)),
+    together: (job) => holdfast.batch((of) => of(plans).cron('job', '@daily', job)),
+  };
+  for (const [object, plan] of Object.entries(ways)) {
+    calls = [];
+    holdfast.queue(object, { maxsize: 3 });
+    await plan({ object, op: 'put', args: [1] });
+    await plan({ object, op: 'put', args: [1] });
+    assert.deepEqual([calls.length, calls[0].op, calls[0].args], [3, 'create', ['queue', object, { maxsize: 3 }]]);
+  }
+
+  calls = [];
+  holdfast.queue('forbidden');
+  answers.create = new errors.Denied('others make it');
+  await Promise.all([plans.after('job', 0, { object: 'forbidden', op: 'put' }), plans.remove('job')]);
+  assert.deepEqual(calls.map(({ op }) => op), ['create', 'after', 'remove']);
+});
+
+test('a client remembers the latest 10,000 objects that it has not made', async () => {
+  const plans = holdfast.schedule('plans');
+  await plans.size();
+  for (let i = 0; i <= 10_000; i++) holdfast.queue(`unused-${i}`);
+  calls = [];
+  for (const object of ['unused-0', 'unused-1']) await plans.after('job', 0, { object, op: 'put' });
+  assert.deepEqual(calls.map(({ op }) => op), ['after', 'create', 'after']);
+});
+
 test('no new method of all proxies hides a method of a class of a worker', () => {
   const names = new Set();
   for (let at = holdfast.object('Printer'); at !== Object.prototype; at = Object.getPrototypeOf(at)) {
