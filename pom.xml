@@ -670,9 +670,6 @@
               <containerizingMode>packaged</containerizingMode>
               <container>
                 <mainClass>io.holdfast.Main</mainClass>
-                <jvmFlags>
-                  <jvmFlag>-XX:MaxRAMPercentage=75</jvmFlag>
-                </jvmFlags>
                 <args>
                   <arg>serve</arg>
                   <arg>--data=/data/holdfast</arg>

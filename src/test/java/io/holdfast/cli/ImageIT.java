@@ -57,6 +57,9 @@ class ImageIT {
 
     Ended version = start(config, root, List.of("--version")).ended();
     assertThat(version.out()).as("%s", version).singleElement().asString().startsWith("holdfast 0.");
+    assertThat(config.getJsonArray("Entrypoint").encode()).as("it would override the user's").doesNotContain("-XX:");
+    assertThat(run(directory, root + "/java/bin/java", "-XX:+PrintFlagsFinal", "-version").out())
+        .anyMatch(line -> line.matches(".* MaxRAMPercentage += 75\\..*"));
     Ended misspelt = start(config, root, List.of("ls", "--at", "gr\\303\\266\\303\\237e")).ended();
     assertThat(misspelt.onlyError()).contains("'größe'");
     List<String> serve = new ArrayList<>();

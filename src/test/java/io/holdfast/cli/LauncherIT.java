@@ -223,6 +223,38 @@ class LauncherIT {
     assertThat(ended.out()).containsSubsequence("-Xmx64m", "-Dx=y", "-jar");
   }
 
+  @Test
+  void theUsersOptionsWinInEachVariable() throws Exception {
+    javaWithArchives();
+    assertThat(run("ls").out()).contains("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    try (NewFiles files = new NewFiles(cache())) {
+      runWithCache("ls");
+      files.await("\\d+-\\d+\\.jsa");
+    }
+    for (String variable : List.of("HOLDFAST_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+      Ended ended = start(root.resolve("holdfast"), Map.of("XDG_CACHE_HOME", cache().getParent().toString(), variable,
+          "-XX:+UseZGC -XX:TieredStopAtLevel=4 -Dio.netty.jfr.enabled=true -XX:AOTCache=own"), "ls").ended();
+      assertThat(ended.out()).as(variable).contains("-Dhazelcast.logging.type=slf4j")
+          .doesNotContain("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dio.netty.jfr.enabled=false");
+      assertThat(archiveOf(ended)).as(variable).isEqualTo("none");
+    }
+  }
+
+  @Test
+  void optionsThatJavaInheritsDisturbNeitherTheBuildNorTheClassArchive() throws Exception {
+    java("17");
+    maven();
+    tool("mvn", Files.readString(tools.resolve("mvn")) + "echo \"$MAVEN_OPTS\" >\"" + directory + "/maven\"");
+    tool("java", Files.readString(tools.resolve("java")) + "for a in \"$@\"; do case $a in"
+        + " -XX:*=*.new/archive) echo \"made $JAVA_TOOL_OPTIONS\" >\"${a#*=}\" ;; esac; done");
+    try (NewFiles files = new NewFiles(cache())) {
+      start(root.resolve("holdfast"), Map.of("XDG_CACHE_HOME", cache().getParent().toString(), "JAVA_TOOL_OPTIONS",
+          "-XX:+UseZGC"), "ls").ended();
+      assertThat(files.await("\\d+-\\d+\\.jsa")).content().isEqualToIgnoringWhitespace("made");
+    }
+    assertThat(directory.resolve("maven")).content().endsWith(" -XX:-UseSerialGC\n");
+  }
+
   /** A java that also makes class archives, and takes note of it. */
   private void javaWithArchives() throws Exception {
     javaWithArchives("17");
