@@ -63,7 +63,7 @@ class LocalClientTest {
   void whatAClientHeldIsFreeWhenItHasClosed() throws Exception {
     for (int round = 0; round < 200; round++) {
       SharedObjects other = await(objects.openAnother(0));
-      await(other.lock("door").acquire(Wait.none()));
+      assertThat(await(other.lock("door").acquire(Wait.none()))).isTrue();
       await(other.close());
     }
   }
