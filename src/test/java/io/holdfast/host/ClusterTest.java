@@ -438,7 +438,8 @@ class ClusterTest {
       await(untilWaiting(queue, 1), "the call waits");
       second.sessions().detach(session, ATTACHED);
       await(LocalCluster.until(stranger, "the host of the object has heard of it", Duration.ofSeconds(15),
-          () -> home.ledgers().own().isAway(session.id())), "the loss");
+          () -> home.ledgers().own().isAway(session.id())
+              || home.ledgers().of(0).filter(ledger -> ledger.isAway(session.id())).isPresent()), "the loss");
       await(TestCall.call(first, queue, "put", "item"), "put");
       assertThat(await(TestCall.call(first, queue, "size"), "the item stays")).isEqualTo(Value.of(1));
       Session resumed = await(caller.sessions().resume(session.id(), session.secret(), ATTACHED), "resume elsewhere");

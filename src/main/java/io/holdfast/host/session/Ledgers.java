@@ -58,9 +58,9 @@ public final class Ledgers {
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LruMap<>(ENDED_NAMES));
   private final Map<String, Future<Long>> lastFloors = new HashMap<>(); // being asked for
-  private final Promise<Leases> firstLeases = Promise.promise(); // a single host takes clients while it starts
   private volatile int maxSessions;
-  private Future<Leases> leases = firstLeases.future();
+  private Promise<Leases> nextLeases = Promise.promise(); // a single host takes clients while it starts
+  private Future<Leases> leases = nextLeases.future();
   private Future<?> reported = Future.succeededFuture();
   private int looks;
 
@@ -144,7 +144,8 @@ public final class Ledgers {
         ledger.askAbout(any -> true);
       } else {
         leases = Future.succeededFuture(new Leases(ledger, messenger, clock, this::maxSessions));
-        firstLeases.tryComplete(leases.result());
+        nextLeases.complete(leases.result());
+        nextLeases = Promise.promise();
       }
     });
   }
