@@ -21,6 +21,7 @@ import io.holdfast.journal.single.LogWriter;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
+import io.holdfast.model.LogBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -110,6 +111,7 @@ public class DiskJournal implements Journal {
     MissingDependency.require("org.apache.ratis.server.RaftServer", "a journal", "org.apache.ratis:ratis-server");
     MissingDependency.require("org.apache.ratis.metrics.impl.MetricRegistriesImpl", "a journal",
         "org.apache.ratis:ratis-metrics-default");
+    LogBackend.quieten("org.apache.ratis"); // it logs each of its settings, and each attempt to reach a lost host
   }
 
   // ---------------------------------------------------------------- start

@@ -6,7 +6,6 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
-import io.holdfast.kit.TestExtent;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -81,8 +80,9 @@ class JavaArtifactIT {
   void anApplicationWithItsOwnVertxKeepsTheRulesOfEnforcer() throws Exception {
     writeProject("", "<dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>"
         + version("vertx") + "</version></dependency><dependency><groupId>io.holdfast</groupId>"
-        + "<artifactId>holdfast</artifactId><version>" + ownVersion() + "</version></dependency>", RULES);
-    Ended checked = shell(withOwnRepository(), "mvn -B enforcer:enforce").ended(HoldfastProcess.BUILD_S);
+        + "<artifactId>holdfast</artifactId><version>" + MavenRepository.ownVersion() + "</version></dependency>",
+        RULES);
+    Ended checked = shell(MavenRepository.in(directory), "mvn -B enforcer:enforce").ended(HoldfastProcess.BUILD_S);
     assertThat(checked.code()).as("%s", checked).isZero();
     assertThat(String.join("\n", checked.out())).contains("DependencyConvergence passed",
         "RequireUpperBoundDeps passed");
@@ -102,7 +102,7 @@ class JavaArtifactIT {
     writeProject(managed, ReadmeIT.blocks("xml", guide).get(0), "");
     assertThat(commands).hasSize(2);
 
-    Map<String, String> own = withOwnRepository();
+    Map<String, String> own = MavenRepository.in(directory);
     Ended copied = shell(own, commands.get(0)).ended(HoldfastProcess.BUILD_S);
     assertThat(copied.code()).as("%s", copied).isZero();
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
@@ -130,10 +130,6 @@ class JavaArtifactIT {
     }
   }
 
-  private Map<String, String> withOwnRepository() throws IOException {
-    return Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED + " -Dmaven.repo.local=" + repository());
-  }
-
   private HoldfastProcess shell(Map<String, String> environment, String command) throws IOException {
     return HoldfastProcess.startCommand(directory, environment, List.of("bash", "-c", "exec " + command));
   }
@@ -151,49 +147,9 @@ class JavaArtifactIT {
     return Files.readString(Path.of("pom.xml")).replaceAll("(?s).*<" + library + "\\.version>(.*?)<.*", "$1");
   }
 
-  private static String ownVersion() throws IOException {
-    return Files.readString(Path.of("pom.xml")).replaceAll("(?s).*?<version>(.*?)<.*", "$1");
-  }
-
-  /**
-   * A local repository in which Holdfast is installed. In a full run it has nothing else, as for a new user; otherwise
-   * it has links to what this machine has downloaded.
-   */
-  private Path repository() throws IOException {
-    Path there = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
-        .filter(entry -> entry.getFileName().toString().startsWith("vertx-core-")).findFirst().orElseThrow();
-    for (int i = 0; i < 5; i++) { // io/vertx/vertx-core/VERSION/jar
-      there = there.getParent();
-    }
-    Path repository = directory.resolve("repository");
-    if (!TestExtent.isFull()) {
-      link(there, repository, "io");
-      link(there.resolve("io"), repository.resolve("io"), "holdfast");
-    }
-    String version = ownVersion();
-    Path holdfast = Files.createDirectories(repository.resolve("io/holdfast/holdfast/" + version));
-    Files.copy(Path.of("pom.xml"), holdfast.resolve("holdfast-" + version + ".pom"));
-    Files.copy(Path.of("target/holdfast.jar"), holdfast.resolve("holdfast-" + version + ".jar"));
-    return repository;
-  }
-
-  /** JUnit would warn about each of them. */
   @AfterEach
   void deleteTheLinks() throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
-        Files.delete(link);
-      }
-    }
-  }
-
-  private static void link(Path from, Path to, String except) throws IOException {
-    Files.createDirectories(to);
-    try (Stream<Path> files = Files.list(from)) {
-      for (Path file : files.filter(each -> !each.getFileName().toString().equals(except)).toList()) {
-        Files.createSymbolicLink(to.resolve(file.getFileName()), file);
-      }
-    }
+    MavenRepository.deleteLinks(directory);
   }
 
   @Test

@@ -1,0 +1,103 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.ReleaseTest;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Builds and runs examples/spring-boot as its README says. */
+@ReleaseTest
+class SpringBootExampleIT {
+  private static final Path EXAMPLE = Path.of("examples/spring-boot");
+
+  @TempDir
+  Path directory;
+  private String address;
+
+  @AfterEach
+  void deleteTheLinks() throws IOException {
+    MavenRepository.deleteLinks(directory);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5", "4"})
+  void theShopStartsQuietlyAndKeepsItsCarts(String boot) throws Exception {
+    copy(boot.equals("4") ? List.of()
+        : List.of(ReadmeIT.blocks("diff", Files.readString(EXAMPLE.resolve("README.md"))).get(0).split("\n\n")));
+    Ended built = HoldfastProcess.startCommand(directory, MavenRepository.in(directory),
+        List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
+    assertThat(built.code()).as("%s", built).isZero();
+
+    try (HoldfastProcess shop = start("")) {
+      shop.awaitLine("Started ShopApplication");
+      assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+      assertThat(new JsonObject(request("GET", "/actuator/health").body()).getJsonObject("components")
+          .getJsonObject("holdfast").getString("status")).isEqualTo("UP");
+      Ended second = start("").ended();
+      assertThat(second.code()).as("its directory is in use: %s", second).isEqualTo(1);
+      assertThat(shop.terminate().ended().out()).hasSizeLessThan(30)
+          .anyMatch(line -> line.contains("Spring Boot") && line.contains("(v" + boot + "."))
+          .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
+          .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
+    }
+    try (HoldfastProcess shop = start("--holdfast.max-objects=1 --logging.level.org.apache.ratis=info")) {
+      shop.awaitLine("Started ShopApplication");
+      assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
+      assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
+      assertThat(shop.terminate().ended().out()).anyMatch(line -> line.contains("this host has 1 objects"))
+          .anyMatch(line -> line.contains("INFO org.apache.ratis"));
+    }
+  }
+
+  /** @param changes each has lines that begin with - and +, as in a diff */
+  private void copy(List<String> changes) throws IOException {
+    try (Stream<Path> files = Stream.concat(Stream.of(EXAMPLE.resolve("pom.xml")),
+        Files.walk(EXAMPLE.resolve("src")))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String text = Files.readString(file);
+        for (String change : changes) {
+          text = text.replace(side(change, "-"), side(change, "+"));
+        }
+        Path copy = directory.resolve(EXAMPLE.relativize(file));
+        Files.createDirectories(copy.getParent());
+        Files.writeString(copy, text);
+      }
+    }
+  }
+
+  private static String side(String change, String sign) {
+    return change.lines().filter(line -> line.startsWith(sign)).map(line -> line.substring(1))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private HoldfastProcess start(String arguments) throws IOException {
+    address = ClusterOfHosts.freeAddress();
+    return HoldfastProcess.startCommand(directory, Map.of("SERVER_PORT", address.replaceAll(".*:", ""),
+        "LOGGING_PATTERN_CONSOLE", "%msg | %level %logger %X{holdfast.object} %X{holdfast.operation}%n"),
+        List.of("bash", "-c", "exec java " + HostJvm.SHORT_LIVED + " -jar target/shop-1.0.jar " + arguments));
+  }
+
+  private HttpResponse<String> request(String method, String path) throws Exception {
+    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build().send(HttpRequest.newBuilder(
+        URI.create("http://" + address + path)).method(method, HttpRequest.BodyPublishers.noBody()).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+}
