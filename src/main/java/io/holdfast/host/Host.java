@@ -732,11 +732,15 @@ public final class Host implements Shareable {
    * @return fails with {@code WrongType} if the name is taken
    */
   public Future<HostOperations.Created> deployPlain(String name, Object instance, String... exposed) {
+    return deployPlain(name, instance, exposed, () -> SharedObject.ofPlain(instance));
+  }
+
+  Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed,
+      Supplier<SharedObject<?>> factory) {
     String simpleName = instance.getClass().getSimpleName(); // an anonymous class has none
     String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
     ObjectType type = ObjectType.ofPlainInstance(typeName, instance.getClass(), Set.of(exposed));
-    return ofVerticles.deploy(name, instance.getClass(),
-        () -> service.deploy(name, type, () -> SharedObject.ofPlain(instance)));
+    return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory));
   }
 
   /**
