@@ -730,7 +730,7 @@ class PoolObjectTest {
   private KitCall act(String type, String key, Optional<Long> limitMs) {
     return kit.callAnonymously("act",
         JavaValues.toValue(new ActorTurn(type, key, "add", 0, DictValue.of(), Map.of(), 0, Optional.empty(), limitMs,
-            Optional.empty())));
+            Optional.empty(), Optional.empty())));
   }
 
   private List<DictValue> takeAll(String session) {

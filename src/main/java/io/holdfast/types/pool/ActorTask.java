@@ -8,6 +8,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
+import io.holdfast.model.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
@@ -131,7 +132,9 @@ final class ActorTask {
   /** With the origin, by which a cycle is refused. @param session the worker's: it decides the form of the result */
   CallData question(ObjectCall call, String session, long nowMs) {
     return new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()),
-        new Caller(session, "", Call.NOT_REPEATED, 0), nowMs + LONGEST_ASK_MS, null, origin);
+        new Caller(session, "", Call.NOT_REPEATED, 0), nowMs + LONGEST_ASK_MS, null, origin,
+        turn.trace().map(its -> TraceContext.of(its.get(TraceContext.PARENT), its.get(TraceContext.STATE)))
+            .orElse(null));
   }
 
   ActorOutcome<Value> outcome(TaskAnswer<Value> answer) {

@@ -15,13 +15,16 @@ import java.util.Optional;
  *     worker that cannot read their arguments answers with {@code lacks} alone, and they wait for one that can
  * @param timeLimitMs how long the method may run; the pool sees to that
  * @param dataOnly true if the caller opens no instances, so that the worker should convert the result to data
+ * @param trace the W3C headers of the operation's span, if it is part of a trace
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
-    @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly) {
+    @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly,
+    @AbsentIfEmpty Optional<Map<String, String>> trace) {
   /** Of a client's call, without a time limit. */
   public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
       long nowMs) {
-    this(type, key, method, version, state, reminders, nowMs, Optional.empty(), Optional.empty(), Optional.empty());
+    this(type, key, method, version, state, reminders, nowMs, Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty());
   }
 }
