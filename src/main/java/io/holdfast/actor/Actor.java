@@ -8,6 +8,7 @@ import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -47,6 +48,11 @@ import java.util.function.Function;
  * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON
  */
 public abstract class Actor<S extends Record> implements Cloneable {
+  /**
+   * The Vert.x instance of the host, as in a verticle; the constructor may use it. For blocking code, return the {@code
+   * Future} of {@code vertx.executeBlocking(code, false)}. {@link ActorKit} says what it is in a test.
+   */
+  protected Vertx vertx = ActorClass.vertxForConstructor(); // a field: a subclass may hide it, whatever it declares
   private ActorObject object; // null until the host has made the instance
 
   /** For subclasses. The other methods of this class cannot be used in a constructor. */

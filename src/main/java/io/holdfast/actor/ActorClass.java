@@ -10,9 +10,11 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
+import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.HostedClass;
+import io.vertx.core.Vertx;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -32,15 +34,19 @@ final class ActorClass {
     }
   };
 
+  private static final ThreadLocal<Vertx> FOR_CONSTRUCTOR = new ThreadLocal<>();
+
   private final ObjectType type;
   private volatile boolean madeHandler; // a factory may make a subclass
-  private final StateModel state; // this and the factory: null if the code is in workers
+  private final StateModel state; // this and the next two: null if the code is in workers
   private final Supplier<? extends Actor<?>> factory;
+  private final ActorDeployment deployment;
   private final ActorRules rules;
 
   /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
-  ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory) {
+  ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory, ActorDeployment deployment) {
     this.factory = factory;
+    this.deployment = deployment;
     Class<?> declaration = TypeModel.declarationOf(implementation);
     if (declaration == null) {
       throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
@@ -75,6 +81,12 @@ final class ActorClass {
         OperationModel.passedOn(name, WorkerTurn.REFUSED, "", false)));
     state = null;
     factory = null;
+    deployment = null;
+  }
+
+  /** Where its code runs on that loop; null in a test kit, and if the code is in workers. */
+  ActorDeployment.OnLoop on(Loop loop) {
+    return deployment == null ? null : deployment.on(loop);
   }
 
   boolean isInWorkers() {
@@ -134,9 +146,21 @@ final class ActorClass {
     return rules.timeLimitMs();
   }
 
+  /** Null unless this thread runs a factory. */
+  static Vertx vertxForConstructor() {
+    return FOR_CONSTRUCTOR.get();
+  }
+
   /** Throws what the factory throws. */
   Actor<?> newInstance() {
-    Actor<?> made = Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
+    Actor<?> made;
+    FOR_CONSTRUCTOR.set(deployment.vertx());
+    try {
+      made = Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
+    } finally {
+      FOR_CONSTRUCTOR.remove();
+    }
+    made.vertx = deployment.vertx(); // the factory may have made it earlier
     if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
       madeHandler = true;
     }

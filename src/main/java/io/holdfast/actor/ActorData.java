@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.Deleted;
 import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageFailed;
@@ -27,6 +28,7 @@ final class ActorData {
   private final Map<String, ReminderSet> reminders = new TreeMap<>();
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
+  private final ActorTraces traces = new ActorTraces();
   private long stateBytes;
   private long reminderBytes;
   private long outboxBytes;
@@ -64,6 +66,7 @@ final class ActorData {
   }
 
   void apply(ActorFact fact) {
+    traces.apply(fact);
     if (fact instanceof StateSet set) {
       state = set;
       sorted = null;
@@ -87,7 +90,7 @@ final class ActorData {
       failedBytes += weigh(failure) - weigh(failed.put(failure.number(), failure));
     } else if (fact instanceof FailureEnded ended) {
       failedBytes -= weigh(failed.remove(ended.number()));
-    } else { // deleted
+    } else if (fact instanceof Deleted) {
       state = null;
       sorted = null;
       stateBytes = 0;
@@ -107,7 +110,8 @@ final class ActorData {
 
   Stream<ActorFact> snapshot() {
     return Stream.concat(Stream.ofNullable(sorted != null ? sorted : state),
-        Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()));
+        Stream.concat(Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()),
+            traces.snapshot()));
   }
 
   /** @param otherBytes of the facts that every object can have */
@@ -118,7 +122,7 @@ final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes + failedBytes + otherBytes,
+    return new Summary(stateBytes + reminderBytes + outboxBytes + failedBytes + traces.bytes() + otherBytes,
         state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
   }
 
@@ -129,6 +133,10 @@ final class ActorData {
 
   SortedParts sorted() {
     return sorted == null ? SortedParts.NONE : new SortedParts(sorted.natural(), sorted.compared());
+  }
+
+  ActorTraces traces() {
+    return traces;
   }
 
   long stateBytes() {

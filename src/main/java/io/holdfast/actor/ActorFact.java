@@ -18,6 +18,8 @@ sealed interface ActorFact {
   int PROTOCOL_OF_FAILURES = 4;
   /** The first one that says what is sorted in a state. */
   int PROTOCOL_OF_SORTING = 4;
+  /** The first one that keeps traces. */
+  int PROTOCOL_OF_TRACES = 4;
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
@@ -83,6 +85,15 @@ sealed interface ActorFact {
   /** An operator has discarded the failed message, or has it sent again. */
   @SinceProtocol(PROTOCOL_OF_FAILURES)
   record FailureEnded(long number) implements ActorFact {
+  }
+
+  /**
+   * The message or reminder of the fact before is part of a trace, until it ends or is set anew.
+   *
+   * @param id as {@link ActorTraces#idOf} gives it
+   */
+  @SinceProtocol(PROTOCOL_OF_TRACES)
+  record Traced(String id, String traceparent, String tracestate) implements ActorFact, Bookkeeping {
   }
 
   /** The state and the reminders are gone. The messages stay, also the failed ones. */

@@ -20,6 +20,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +45,9 @@ import java.util.function.Function;
  *
  * <p>Objects that the kit does not have take every message, and answer no question. {@link #stub} changes that.
  *
+ * <p>An actor's {@code vertx.executeBlocking} runs its code at once. Timers and clients are those of a real Vert.x, and
+ * take real time: await the {@code Future} of a call that uses them.
+ *
  * @param <T> the interface of the actor that is tested
  */
 public final class ActorKit<T> {
@@ -53,13 +57,14 @@ public final class ActorKit<T> {
   private final ManualLoop loop = new ManualLoop();
   private final KitHost host = new KitHost(() -> this.table, new MemoryJournal(() -> 0));
   private final ActorClasses classes = new ActorClasses();
+  private final KitVertx vertx = new KitVertx();
   private ActorTable table;
 
   private ActorKit(Actors actors, Class<T> declaration, String key) {
     this.declaration = declaration;
     this.key = key;
     name = ActorNames.of(declaration, key);
-    classes.add(this, actors.read());
+    classes.add(this, actors.read(new ActorDeployment(vertx.proxy)));
     start(new ReplayedActors(ActorDisk.NONE));
   }
 
@@ -122,6 +127,12 @@ public final class ActorKit<T> {
     return this;
   }
 
+  /** Gives the actors the event bus, timers and clients of this instance, in place of one that all kits share. */
+  public ActorKit<T> use(Vertx own) {
+    vertx.ofTest = own;
+    return this;
+  }
+
   /** Lets time pass. Each reminder comes at its own time, and idle actors are unloaded. */
   public ActorKit<T> advance(Duration time) {
     loop.advance(time);
@@ -136,7 +147,7 @@ public final class ActorKit<T> {
 
   /** Restarts with other classes, for example with their next versions. */
   public ActorKit<T> restart(Actors next) {
-    List<ActorClass> read = next.read();
+    List<ActorClass> read = next.read(new ActorDeployment(vertx.proxy));
     ReplayedActors stored = stop();
     classes.add(this, read);
     start(stored);

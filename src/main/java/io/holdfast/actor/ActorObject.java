@@ -7,6 +7,7 @@ import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.actor.ActorFact.Traced;
 import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -22,6 +23,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.TraceContext;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
@@ -46,6 +48,8 @@ import java.util.stream.Stream;
 final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** The type under which the journal has all actors. Their own types are in their names. */
   static final ObjectType STORED = ObjectType.of(ActorObject.class);
+  /** What log lines call the handler of a refusal. */
+  private static final String REFUSED = "refused";
   private static final long LONGEST_ASK_MS = 30_000;
   /** About what the fencing token of a lock takes. */
   private static final int GUARD_BYTES = 64;
@@ -66,6 +70,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private boolean handlesRefusal;
   private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
+  private TraceContext trace; // of what the code that runs sends, sets and asks; null for none
 
   void runsIn(LoadedActor where) {
     home = where;
@@ -84,6 +89,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) {
     outcome = null;
+    trace = running().traceOfEffects();
     ReminderSet due = running() instanceof ReminderCall reminder ? reminder.due() : null;
     if (due != null && data.reminders().get(due.name()) != due) {
       return Value.none(); // it was set anew or cancelled while its call was queued
@@ -104,7 +110,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         effects.came(due, wallMs());
       }
       if (home.code().isInWorkers()) {
-        now.inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin(), waitsForCode);
+        now.inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin(), trace, waitsForCode);
         outcome = now.inWorker.run();
       } else {
         outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
@@ -188,7 +194,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       instances.forget();
     }
     if (failure != null && !(failure instanceof Unavailable) && running() instanceof ReminderCall reminder) {
-      reminderFailed(reminder, failure);
+      Runnable leave = enter(REFUSED);
+      try {
+        reminderFailed(reminder, failure);
+      } finally {
+        leave.run();
+      }
     }
     return failure;
   }
@@ -269,9 +280,19 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private void commitAll(List<ActorFact> facts) {
     home.store();
     for (ActorFact fact : facts) {
-      commit(fact instanceof MessageSent message ? home.send(message) : fact);
+      ActorFact whole = fact instanceof MessageSent message ? home.send(message, trace) : fact;
+      commit(whole);
+      if (trace != null && carriesTrace(whole) && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES) {
+        commit(new Traced(ActorTraces.idOf(whole), trace.parent(), trace.state()));
+      }
     }
     home.changed();
+  }
+
+  /** A repeated reminder carries it only to its first time, or the trace would never end. */
+  private boolean carriesTrace(ActorFact fact) {
+    return fact instanceof MessageSent
+        || fact instanceof ReminderSet set && (set.everyMs() == 0 || !(running() instanceof ReminderCall));
   }
 
   // ---------------------------------------------------------------- what became of a message
@@ -287,6 +308,16 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       commitAll(List.of(new MessageDelivered(message.number(), Optional.empty())));
       return true;
     }
+    trace = data.traces().of(message);
+    Runnable leave = enter(REFUSED);
+    try {
+      return refused(message, refusal);
+    } finally {
+      leave.run();
+    }
+  }
+
+  private boolean refused(MessageSent message, HoldfastException refusal) {
     ActorFact end = new MessageDelivered(message.number(), Optional.of(shown(refusal)));
     Refusal unhandled;
     if (home.code() == null) {
@@ -399,6 +430,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   }
 
   void discard(List<MessageFailed> failed, List<MessageSent> waiting, List<ReminderSet> due) {
+    trace = null; // an operator acts
     List<ActorFact> facts = new ArrayList<>();
     failed.forEach(message -> facts.add(new FailureEnded(message.number())));
     waiting.forEach(message -> facts.add(new MessageDelivered(message.number(), DISCARDED)));
@@ -464,7 +496,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       throw new IllegalStateException("refused() cannot wait for an answer; send this actor a message, and ask there");
     }
     return home.ask(new CallData(CallTarget.of(target), operation, arguments, Caller.anonymous(),
-        nowMs() + LONGEST_ASK_MS, null, origin()));
+        nowMs() + LONGEST_ASK_MS, null, origin(), trace), operationContext());
   }
 
   // ---------------------------------------------------------------- SharedObject

@@ -18,6 +18,7 @@ import io.holdfast.object.JointTurn;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.WallClockWatch;
 import io.vertx.core.Future;
@@ -120,7 +121,7 @@ final class ActorShard {
       call.fail(refused);
       return;
     }
-    loop.trace(call, actor.runtime.type());
+    OperationContext.trace(actor.codeContext(), call, actor.runtime.type());
     actor.meter().called(call.operation());
     if ((++calls & TIMED_OF - 1) != 0) {
       actor.runtime.call(call);
@@ -431,11 +432,11 @@ final class ActorShard {
 
   /** The actor has a slot. It may have waited for that, and may be gone by now. */
   private void remind(ActorCell cell, long wallMs) {
-    Map<String, ReminderSet> all = cell.isRemoved || !table.isOpen() ? Map.of()
-        : load(cell).object().data().reminders();
-    List<ReminderCall> calls = all.values().stream().filter(reminder -> nextMs(cell, reminder) <= wallMs)
+    ActorData data = cell.isRemoved || !table.isOpen() ? new ActorData() : load(cell).object().data();
+    List<ReminderCall> calls = data.reminders().values().stream().filter(reminder -> nextMs(cell, reminder) <= wallMs)
         .sorted(Comparator.comparingLong(ReminderSet::atMs))
-        .map(reminder -> new ReminderCall(cell.name, reminder, retryOf(cell, reminder))).toList();
+        .map(reminder -> new ReminderCall(cell.name, reminder, data.traces().of(reminder), retryOf(cell, reminder)))
+        .toList();
     calls.forEach(this::call);
     Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
       ActorCell next = reminded.release(cell);

@@ -91,7 +91,7 @@ public final class ActorTable {
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
     for (StoredActor actor : stored.handOver()) {
       ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
-      actor.outbox().forEach(message -> relay.restore(cell, message));
+      actor.outbox().forEach(message -> relay.restore(cell, message, actor.traces().of(message)));
       toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
     }
     totals.book(true);

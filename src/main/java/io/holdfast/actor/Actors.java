@@ -3,10 +3,13 @@ package io.holdfast.actor;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,11 +24,14 @@ import java.util.stream.Stream;
  * <p>It can be deployed before the host starts, or after. In a cluster, deploy it on every host that votes: the leader
  * runs all actors. Undeploying it removes no actor. Their calls are {@code Unavailable} until a class is deployed
  * again. If two deployments have a class of the same type, the later one counts.
+ *
+ * <p>Their code has the id, config, class loader and worker pool of the deployment, and runs on event loops whatever
+ * its threading model. Their timers end with it, as soon as the operations that still run on that loop are over.
  */
 public final class Actors implements Deployable {
-  private final List<Supplier<ActorClass>> classes; // reading one takes too long for an event loop
+  private final List<Function<ActorDeployment, ActorClass>> classes; // reading one is too slow for an event loop
 
-  private Actors(List<Supplier<ActorClass>> classes) {
+  private Actors(List<Function<ActorDeployment, ActorClass>> classes) {
     this.classes = classes;
   }
 
@@ -50,16 +56,16 @@ public final class Actors implements Deployable {
 
   /** These classes, and one more. */
   public Actors and(Class<? extends Actor<?>> type) {
-    return with(() -> new ActorClass(type, ActorClass.constructorOf(type)));
+    return with(deployment -> new ActorClass(type, ActorClass.constructorOf(type), deployment));
   }
 
   /** These classes, and one more, as in {@link #of(Class, Supplier)}. */
   public <A extends Actor<?>> Actors and(Class<A> type, Supplier<A> factory) {
     Objects.requireNonNull(factory, "factory");
-    return with(() -> new ActorClass(type, factory));
+    return with(deployment -> new ActorClass(type, factory, deployment));
   }
 
-  private Actors with(Supplier<ActorClass> more) {
+  private Actors with(Function<ActorDeployment, ActorClass> more) {
     return new Actors(Stream.concat(classes.stream(), Stream.of(more)).toList());
   }
 
@@ -73,10 +79,15 @@ public final class Actors implements Deployable {
     return read().stream().map(ActorClass::name).toList();
   }
 
+  /** For no host: their actors have no {@code vertx}. */
   List<ActorClass> read() {
+    return read(new ActorDeployment((Vertx) null));
+  }
+
+  List<ActorClass> read(ActorDeployment deployment) {
     Map<String, ActorClass> byType = new LinkedHashMap<>();
-    for (Supplier<ActorClass> each : classes) {
-      ActorClass read = each.get();
+    for (Function<ActorDeployment, ActorClass> each : classes) {
+      ActorClass read = each.apply(deployment);
       ActorClass other = byType.put(read.name(), read);
       if (other != null) {
         throw new IllegalArgumentException(other + " and " + read + " are both of the type '" + read.name()
@@ -89,7 +100,8 @@ public final class Actors implements Deployable {
   /** Fails as {@link #types} does. */
   @Override
   public Future<?> deploy(Context context) {
-    return context.executeBlocking(this::read, false)
+    ActorDeployment deployment = new ActorDeployment((ContextInternal) context);
+    return context.executeBlocking(() -> read(deployment), false)
         .onSuccess(read -> ActorClasses.of(context.owner()).add(context, read));
   }
 

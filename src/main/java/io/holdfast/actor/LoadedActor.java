@@ -9,17 +9,19 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallData;
-import io.holdfast.model.Origin;
+import io.holdfast.model.TraceContext;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,6 +38,7 @@ final class LoadedActor implements ObjectEnvironment {
   private final ActorTable table;
   private final Loop loop;
   private final ActorClass code; // null if no class of its type is deployed
+  private final ActorDeployment.OnLoop deployment; // null without a class in this JVM, and in a test kit
   private final String key;
   private final ActorObject object = new ActorObject();
   private final CallMeter meter;
@@ -47,6 +50,7 @@ final class LoadedActor implements ObjectEnvironment {
     this.code = code;
     table = cell.shard.table();
     loop = cell.shard.loop();
+    deployment = code == null ? null : code.on(loop);
     key = ActorNames.key(cell.name);
     meter = code == null ? CallMeter.NONE : table.host().meter(code.type());
     object.runsIn(this);
@@ -75,6 +79,13 @@ final class LoadedActor implements ObjectEnvironment {
 
   ActorObject object() {
     return object;
+  }
+
+  /** As {@link ActorDeployment.OnLoop#awaits}. */
+  void awaits(int more) {
+    if (deployment != null) {
+      deployment.awaits(more);
+    }
   }
 
   /** Whether it does something that would be lost if it were unloaded. */
@@ -118,12 +129,12 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   /** Gives a message its number. It leaves when its turn is durable. */
-  MessageSent send(MessageSent unnumbered) {
+  MessageSent send(MessageSent unnumbered, TraceContext trace) {
     if (unreleased == null) {
       unreleased = new ArrayList<>(2);
       run(this::release); // the turn is over then
     }
-    MessageRelay.Message message = table.relay().add(cell, unnumbered);
+    MessageRelay.Message message = table.relay().add(cell, unnumbered, trace);
     unreleased.add(message);
     return message.fact;
   }
@@ -158,10 +169,10 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   /** Completes in the name of the operation that asks, so that its further calls are known as its own. */
-  Future<Value> ask(CallData question) {
+  Future<Value> ask(CallData question, OperationContext operation) {
     Promise<Value> answer = Promise.promise();
     table.ask(question).onComplete(done -> run(() -> {
-      Runnable leave = enter(question.origin());
+      Runnable leave = operation.enter();
       try {
         answer.handle(done);
       } finally {
@@ -209,8 +220,8 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   @Override
-  public Runnable enter(Origin operation) {
-    return loop.enter(operation);
+  public ContextInternal codeContext() {
+    return deployment == null ? loop.context() : deployment.context;
   }
 
   @Override

@@ -10,11 +10,13 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.Sender;
+import io.holdfast.model.TraceContext;
 import io.holdfast.object.KeptFailures;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
@@ -74,14 +76,16 @@ final class MessageRelay {
   /** A message that is not delivered, or whose sender has not stored that yet. */
   static final class Message {
     final MessageSent fact;
+    private final TraceContext trace; // null for none
     private final Lane lane;
     private final long sinceMs;
     private boolean isDurable;
     private boolean isWithdrawn; // it is about to be discarded
     private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
 
-    private Message(MessageSent fact, Lane lane, long sinceMs) {
+    private Message(MessageSent fact, TraceContext trace, Lane lane, long sinceMs) {
       this.fact = fact;
+      this.trace = trace;
       this.lane = lane;
       this.sinceMs = sinceMs;
     }
@@ -131,10 +135,13 @@ final class MessageRelay {
     private volatile boolean hasFoundOperation;
     private volatile boolean isWithdrawn;
 
-    Attempt(MessageSent message, ActorCell sender, long ageMs, long floor, Attempt before, PartitionLayout layout) {
-      super(CallTarget.of(message.call().object()), message.call().op(), Arguments.of(message.call().args()),
+    Attempt(MessageSent message, TraceContext trace, ActorCell sender, long ageMs, long floor, Attempt before,
+        PartitionLayout layout) {
+      super(new CallData(CallTarget.of(message.call().object()), message.call().op(),
+          Arguments.of(message.call().args()),
           new Caller(Sender.outbox(host.partition(), layout.partitionOf(message.call().object())).session(),
-              message.toActor() && !handlesRefusals(sender) ? TO_ACTOR : "", message.number(), floor));
+              message.toActor() && !handlesRefusals(sender) ? TO_ACTOR : "", message.number(), floor),
+          NO_DEADLINE, null, null, trace));
       mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
       this.sender = sender;
       this.message = message;
@@ -217,19 +224,19 @@ final class MessageRelay {
   // ---------------------------------------------------------------- messages come
 
   /** Numbers a new message. It is noted in the same step, or a later one could tell the target too high a floor. */
-  synchronized Message add(ActorCell sender, MessageSent unnumbered) {
-    return note(sender, new MessageSent(host.journal().newNumber(), unnumbered.call(), unnumbered.toActor()));
+  synchronized Message add(ActorCell sender, MessageSent unnumbered, TraceContext trace) {
+    return note(sender, new MessageSent(host.journal().newNumber(), unnumbered.call(), unnumbered.toActor()), trace);
   }
 
   /** Notes a message from the journal. Those of one sender come in their order. */
-  synchronized void restore(ActorCell sender, MessageSent message) {
-    durable(note(sender, message));
+  synchronized void restore(ActorCell sender, MessageSent message, TraceContext trace) {
+    durable(note(sender, message, trace));
   }
 
-  private Message note(ActorCell sender, MessageSent fact) {
+  private Message note(ActorCell sender, MessageSent fact, TraceContext trace) {
     Target target = targets.computeIfAbsent(fact.call().object(), Target::new);
     Lane lane = target.lanes.computeIfAbsent(sender, first -> new Lane(sender, target));
-    Message message = new Message(fact, lane, loop.nowMs());
+    Message message = new Message(fact, trace, lane, loop.nowMs());
     lane.messages.add(message);
     if (lane.messages.size() == 1) {
       target.byAge.add(lane);
@@ -339,7 +346,8 @@ final class MessageRelay {
           break;
         }
         latest = message.attempt != null && latest == null ? message.attempt
-            : new Attempt(message.fact, lane.sender, loop.nowMs() - message.sinceMs, floor, latest, layout);
+            : new Attempt(message.fact, message.trace, lane.sender, loop.nowMs() - message.sinceMs, floor, latest,
+                layout);
         message.attempt = latest;
         attempts.add(latest);
       }

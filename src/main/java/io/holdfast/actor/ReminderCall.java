@@ -2,9 +2,11 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TraceContext;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 
@@ -30,8 +32,9 @@ final class ReminderCall extends PromisedCall {
   private boolean threw;
 
   /** @param earlier null for the first attempt */
-  ReminderCall(String actor, ReminderSet due, Retry earlier) {
-    super(CallTarget.of(actor), due.op(), Arguments.of(due.args()), Caller.anonymous());
+  ReminderCall(String actor, ReminderSet due, TraceContext trace, Retry earlier) {
+    super(new CallData(CallTarget.of(actor), due.op(), Arguments.of(due.args()), Caller.anonymous(), NO_DEADLINE, null,
+        null, trace));
     this.due = due;
     failures = earlier == null ? 0 : earlier.failures;
     waits = earlier == null ? 0 : earlier.waits;

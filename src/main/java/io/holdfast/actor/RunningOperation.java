@@ -54,6 +54,7 @@ final class RunningOperation {
           .orElse(null);
     }
     home.cell.shard.stalls().add(this);
+    home.awaits(1);
     return outcome.future();
   }
 
@@ -94,6 +95,7 @@ final class RunningOperation {
     isOver = true;
     if (outcome != null) {
       home.cell.shard.stalls().remove(this);
+      home.awaits(-1);
     }
     if (limit != null) {
       limit.stop();

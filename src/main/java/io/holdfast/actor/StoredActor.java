@@ -35,8 +35,9 @@ public final class StoredActor {
   IdleActor.Keys onDisk;
   private final Made made;
   private Captured packed; // null before its first record, and while it has a runtime
-  private Summary summary = Summary.NOTHING; // this and the next: as of its packing
+  private Summary summary = Summary.NOTHING; // this and the next two: as of its packing
   private List<MessageSent> outbox = List.of();
+  private ActorTraces traces; // null if the outbox is empty
   private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
   private ActorObject object;
@@ -82,6 +83,11 @@ public final class StoredActor {
     return outbox;
   }
 
+  /** Of the messages in the outbox. */
+  ActorTraces traces() {
+    return traces;
+  }
+
   /** Applies its next record. It has a runtime from now on, unless it is broken. */
   void replay(StoredRecord record) {
     if (whyBroken != null) {
@@ -111,6 +117,7 @@ public final class StoredActor {
       packed = whyBroken != null ? Captured.asItWasKept(made) : withSessions(pack(made, runtime.capture()), lives);
       summary = whyBroken != null ? OF_BROKEN : object.summary();
       outbox = whyBroken != null ? List.of() : List.copyOf(object.data().outbox());
+      traces = outbox.isEmpty() ? null : object.data().traces();
       runtime = null;
       object = null;
     }

@@ -25,6 +25,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.NewReminder;
@@ -72,6 +73,7 @@ final class WorkerTurn {
   private final String method;
   private final Effects effects;
   private final Origin origin;
+  private final TraceContext trace; // null for none
   private final boolean waitsForCode;
   private final Promise<Value> result = Promise.promise();
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
@@ -82,13 +84,15 @@ final class WorkerTurn {
   private boolean isAbandoned;
 
   /** @param waitsForCode whether arguments that no worker can read make it {@code Unavailable} */
-  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin, boolean waitsForCode) {
+  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin, TraceContext trace,
+      boolean waitsForCode) {
     this.waitsForCode = waitsForCode;
     this.home = home;
     this.call = call;
     this.method = method;
     this.effects = effects;
     this.origin = origin;
+    this.trace = trace;
   }
 
   /** Completes on any thread. */
@@ -181,7 +185,8 @@ final class WorkerTurn {
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
     ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
         home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs(),
-        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())));
+        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())),
+        Optional.ofNullable(trace).map(TraceContext::headers));
     // Only so many reminders run at a time, so one that waited would hold up those of other types.
     return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named),
         Value.of(!(call instanceof ReminderCall)));

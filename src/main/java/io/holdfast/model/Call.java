@@ -254,6 +254,17 @@ public abstract class Call {
     span = begun;
   }
 
+  /** Null unless it is traced at an object, and not answered. */
+  public final CallSpan span() {
+    return span;
+  }
+
+  /** The trace of what the call's operation causes; null if the call is part of none. */
+  public final TraceContext traceOfEffects() {
+    CallSpan open = span;
+    return open == null ? data.trace() : open.forChildren(data.trace());
+  }
+
   /** Tells its span, if it has one. */
   public final void enters(CallSpan.CallPhase phase) {
     CallSpan open = span;

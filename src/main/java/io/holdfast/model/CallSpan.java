@@ -61,7 +61,7 @@ public final class CallSpan {
   /**
    * Begins the span of a call with a trace context.
    *
-   * @param object the context of its object, which has a tracer
+   * @param object the context of its object's code, which has a tracer
    * @param method as {@link #method} gives it; null if the type has no such operation
    */
   public CallSpan(ContextInternal object, String method, Call call, LongSupplier nanos) {
@@ -73,6 +73,17 @@ public final class CallSpan {
     span = tracer(context).receiveRequest(context, SpanKind.RPC, TracingPolicy.PROPAGATE, tags,
         method == null ? SYSTEM : method, call.data().trace().headers().entrySet(), TAGS);
     sinceNs = nanos.getAsLong();
+  }
+
+  /** The context on which this is the current span. */
+  public ContextInternal context() {
+    return context;
+  }
+
+  /** The trace for children of this span; that of its call if the tracer tells no ids. */
+  TraceContext forChildren(TraceContext ofCall) {
+    TraceContext own = TraceContext.of(OpenTelemetrySpans.asParent(span), ofCall.state());
+    return own == null ? ofCall : own;
   }
 
   /** What spans call an operation that is known to exist. */
@@ -127,7 +138,7 @@ public final class CallSpan {
     }
     String type = failure instanceof HoldfastException own ? own.code().label() : failure.getClass().getName();
     tags.add(Map.entry("error.type", type));
-    SpanStatus.setError(span);
+    OpenTelemetrySpans.setError(span);
     return new VertxException(type, true);
   }
 

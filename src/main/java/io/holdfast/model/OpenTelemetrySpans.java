@@ -1,54 +1,79 @@
 package io.holdfast.model;
 
 import java.lang.reflect.Method;
-import java.util.function.Consumer;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the status of OpenTelemetry's spans. Vert.x's tracer for it records the exception of a failure, but leaves the
- * status as that of a success. This goes by reflection, so that Holdfast needs no tracing library.
+ * What Vert.x's tracer for OpenTelemetry does not do with its spans: it leaves the status of a failure as that of a
+ * success, and tells no ids. This goes by reflection, so that Holdfast needs no tracing library.
  */
-final class SpanStatus {
+final class OpenTelemetrySpans {
   private static final String OF_VERTX = "io.vertx.tracing.opentelemetry.Operation";
-  private static final ClassValue<Consumer<Object>> SETTERS = new ClassValue<>() {
+  private static final ClassValue<Optional<OpenTelemetrySpans>> OF_CLASS = new ClassValue<>() {
     @Override
-    protected Consumer<Object> computeValue(Class<?> type) {
-      return type.getName().equals(OF_VERTX) ? setter(type) : ofAnotherTracer -> { };
+    protected Optional<OpenTelemetrySpans> computeValue(Class<?> type) {
+      try {
+        return Optional.ofNullable(type.getName().equals(OF_VERTX) ? new OpenTelemetrySpans(type) : null);
+      } catch (ReflectiveOperationException | RuntimeException e) {
+        warn(e);
+        return Optional.empty();
+      }
     }
   };
 
-  private SpanStatus() {
+  private final Method span;
+  private final Method setStatus;
+  private final Object error;
+  private final Method context;
+  private final Method traceId;
+  private final Method spanId;
+  private final Method flags;
+
+  private OpenTelemetrySpans(Class<?> type) throws ReflectiveOperationException {
+    span = type.getDeclaredMethod("span");
+    span.setAccessible(true);
+    Class<?> codes = Class.forName("io.opentelemetry.api.trace.StatusCode", true, type.getClassLoader());
+    setStatus = span.getReturnType().getMethod("setStatus", codes);
+    error = codes.getField("ERROR").get(null);
+    context = span.getReturnType().getMethod("getSpanContext");
+    traceId = context.getReturnType().getMethod("getTraceId");
+    spanId = context.getReturnType().getMethod("getSpanId");
+    flags = context.getReturnType().getMethod("getTraceFlags");
+  }
+
+  /** Null for the span of another tracer, and for none. */
+  private static OpenTelemetrySpans of(Object begun) {
+    return begun == null ? null : OF_CLASS.get(begun.getClass()).orElse(null);
   }
 
   /** @param begun what the tracer returned at the start of the span; null if it made none */
   static void setError(Object begun) {
-    if (begun != null) {
-      SETTERS.get(begun.getClass()).accept(begun);
+    OpenTelemetrySpans its = of(begun);
+    try {
+      if (its != null) {
+        its.setStatus.invoke(its.span.invoke(begun), its.error);
+      }
+    } catch (ReflectiveOperationException e) {
+      warn(e);
     }
   }
 
-  private static Consumer<Object> setter(Class<?> type) {
+  /** The header {@code traceparent} for children of the span; null if that is not known. */
+  static String asParent(Object begun) {
+    OpenTelemetrySpans its = of(begun);
     try {
-      Method span = type.getDeclaredMethod("span");
-      span.setAccessible(true);
-      Class<?> codes = Class.forName("io.opentelemetry.api.trace.StatusCode", true, type.getClassLoader());
-      Method setStatus = span.getReturnType().getMethod("setStatus", codes);
-      Object error = codes.getField("ERROR").get(null);
-      return begun -> {
-        try {
-          setStatus.invoke(span.invoke(begun), error);
-        } catch (ReflectiveOperationException e) {
-          warn(e);
-        }
-      };
-    } catch (ReflectiveOperationException | RuntimeException e) {
+      Object ids = its == null ? null : its.context.invoke(its.span.invoke(begun));
+      return ids == null ? null
+          : "00-" + its.traceId.invoke(ids) + "-" + its.spanId.invoke(ids) + "-" + its.flags.invoke(ids);
+    } catch (ReflectiveOperationException e) {
       warn(e);
-      return begun -> { };
+      return null;
     }
   }
 
   private static void warn(Exception cause) {
-    LoggerFactory.getLogger(CallSpan.class).warn("cannot set the status of spans with this vertx-opentelemetry ({}); "
-        + "find failed calls by their attribute error.type", cause.toString());
+    LoggerFactory.getLogger(CallSpan.class).warn("cannot use the spans of this vertx-opentelemetry ({}); find failed "
+        + "calls by their attribute error.type, and an actor's messages beside its operation", cause.toString());
   }
 }

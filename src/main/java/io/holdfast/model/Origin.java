@@ -37,16 +37,9 @@ public record Origin(String object, long incarnation, long number, Origin before
     return locals == null ? null : (Origin) locals.get(Origin.class);
   }
 
-  /**
-   * Runs this thread in a context like the given one, in which {@link #current} is this.
-   *
-   * @return ends that
-   */
-  public Runnable enter(ContextInternal context) {
-    ContextInternal own = context.duplicate();
-    ContextInternal.LOCAL_MAP.get(own, ConcurrentHashMap::new).put(Origin.class, this);
-    ContextInternal before = own.beginDispatch();
-    return () -> own.endDispatch(before);
+  /** From now on, this is {@link #current} on that duplicate of a context. */
+  public void mark(ContextInternal duplicate) {
+    ContextInternal.LOCAL_MAP.get(duplicate, ConcurrentHashMap::new).put(Origin.class, this);
   }
 
   /**

@@ -1,10 +1,6 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.model.Call;
-import io.holdfast.model.CallSpan;
-import io.holdfast.model.OperationModel;
-import io.holdfast.model.Origin;
 import io.micrometer.core.instrument.Timer;
 import io.vertx.core.internal.ContextInternal;
 
@@ -18,25 +14,6 @@ record ContextLoop(ContextInternal context, Time time) implements Loop, ContextR
   @Override
   public ReplyContext replies() {
     return this;
-  }
-
-  @Override
-  public Runnable enter(Origin operation) {
-    return operation.enter(context);
-  }
-
-  @Override
-  public void trace(Call call, ObjectType type) {
-    trace(context, call, type);
-  }
-
-  static void trace(ContextInternal context, Call call, ObjectType type) {
-    if (call.data().trace() != null && context.tracer() != null) {
-      OperationModel own = type.model().find(call.operation());
-      OperationModel known = own != null ? own : ObjectOperations.MODEL.find(call.operation());
-      call.tracedBy(new CallSpan(context, known == null ? null : CallSpan.method(type.name(), known.name()), call,
-          System::nanoTime));
-    }
   }
 
   @Override

@@ -1,11 +1,10 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.model.Call;
-import io.holdfast.model.Origin;
 import io.netty.channel.EventLoop;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +19,8 @@ public interface Loop extends Clock {
   /** Where a journal answers. */
   ReplyContext replies();
 
-  /** As {@link ObjectEnvironment#enter}. */
-  default Runnable enter(Origin operation) {
-    return () -> { };
-  }
-
-  /** Begins the span of a call that is part of a trace. */
-  default void trace(Call call, ObjectType type) {
-    // nobody collects spans
-  }
+  /** Null in a test kit. */
+  ContextInternal context();
 
   /** One for each event loop of a Vert.x instance. */
   static List<Loop> allOf(Vertx vertx, Time time) {

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.journal.ReplyContext;
 import io.micrometer.core.instrument.Timer;
+import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -67,6 +68,11 @@ public final class ManualLoop implements Loop {
   @Override
   public ReplyContext replies() {
     return Runnable::run;
+  }
+
+  @Override
+  public ContextInternal context() {
+    return null;
   }
 
   @Override

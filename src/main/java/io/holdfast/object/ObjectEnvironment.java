@@ -3,9 +3,9 @@ package io.holdfast.object;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
-import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jetbrains.annotations.ApiStatus;
@@ -34,14 +34,9 @@ public interface ObjectEnvironment {
   /** Runs the task on the object's context, after what is already queued there. Callable from any thread. */
   void run(Runnable task);
 
-  /**
-   * Lets the calls that are made from here on, on this thread, know that they come from that operation, also those of
-   * its continuations and on a worker.
-   *
-   * @return ends that on this thread
-   */
-  default Runnable enter(Origin operation) {
-    return () -> { };
+  /** The Vert.x context for the code of a user's class; null in a test kit. */
+  default ContextInternal codeContext() {
+    return null;
   }
 
   /** Runs blocking code of a user's class off the event loop. */

@@ -8,7 +8,6 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
-import io.holdfast.model.Origin;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
@@ -64,8 +63,10 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   private final CallMeter meter;
   private final Handler<Call> handler;
   private EventLoop place; // null when any will do, and the object ends when it is idle
-  private final CloseFuture resources = new CloseFuture(); // what the object opened, such as a server
+  private final ObjectDeployment deployment; // null unless a user has deployed it as a verticle
+  private final CloseFuture resources; // what the object opened, such as a server
   private ContextInternal context;
+  private ContextInternal code; // for a user's class; the same, unless the deployment has workers or virtual threads
   private volatile MessageConsumer<JsonObject> consumer; // null until it begins
   private volatile List<QuotaAccount> accounts = List.of();
   private List<QuotaAccount> counted = accounts; // on the context only
@@ -115,6 +116,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     this.meter = shared.meters().apply(type);
     this.runtime = new ObjectRuntime(name, incarnation, type, options, object, this);
     this.handler = this::turn;
+    deployment = object.deployment;
+    resources = deployment == null ? new CloseFuture() : deployment.resources;
   }
 
   /**
@@ -133,7 +136,8 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   public Future<Void> begin(Vertx vertx) {
     ContextBuilder builder = ((VertxInternal) vertx).contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
         .withCloseFuture(resources);
-    context = (place == null ? builder : builder.withEventLoop(place)).build();
+    context = deployment != null ? deployment.turns : (place == null ? builder : builder.withEventLoop(place)).build();
+    code = deployment != null && runtime.isOfPlainClass() ? deployment.methods : context;
     if (context.inThread()) {
       context.dispatch(there -> firstTurn());
       return Future.succeededFuture();
@@ -220,6 +224,9 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   public void stopListening() {
     meter.objects(-1);
     consumer.unregister();
+    if (deployment != null) { // the user's undeployment does not wait for that of this verticle
+      deployment.close(() -> runOnWorker(() -> null));
+    }
   }
 
   @Override
@@ -229,9 +236,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
-    if (call.data().trace() != null) {
-      ContextLoop.trace(context, call, runtime.type());
-    }
+    OperationContext.trace(code, call, runtime.type());
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));
       return;
@@ -376,14 +381,24 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   }
 
   @Override
-  public Runnable enter(Origin operation) {
-    return operation.enter(context);
+  public ContextInternal codeContext() {
+    return code;
   }
 
   @Override
-  public <T> Future<T> runOnWorker(Callable<T> code) {
+  public <T> Future<T> runOnWorker(Callable<T> blocking) {
     ContextInternal current = ContextInternal.current(); // of the operation, if one runs
-    return (current != null && current.unwrap() == context ? current : context).executeBlocking(code, true);
+    ContextInternal there = current != null && current.unwrap() == code ? current : code;
+    if (code == context) {
+      return there.executeBlocking(blocking, true);
+    }
+    return Future.future(result -> there.runOnContext(onWorker -> { // so it never runs beside its own callbacks
+      try {
+        result.complete(blocking.call());
+      } catch (Exception | Error e) {
+        result.tryFail(e);
+      }
+    }));
   }
 
   @Override

@@ -20,7 +20,7 @@ abstract class PlainObject<F> extends UserObject<F> {
   private static final Logger log = LoggerFactory.getLogger(PlainObject.class);
 
   final Object instance;
-  final boolean onWorker;
+  boolean onWorker; // its class or its deployment says so
 
   PlainObject(Object instance) {
     this.instance = instance;
@@ -34,9 +34,20 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
-    return onWorker ? turn().live().host.runOnWorker(step(operation, arguments)).compose(result ->
-        result instanceof Future<?> later ? ranLater(operation, later) : Future.succeededFuture(result))
-        : operation.run(instance, arguments);
+    if (!onWorker) {
+      return operation.run(instance, arguments);
+    }
+    Callable<Object> step = step(operation, arguments);
+    OperationContext context = operationContext();
+    return turn().live().host.runOnWorker(() -> {
+      Runnable leave = context.enter();
+      try {
+        return step.call();
+      } finally {
+        leave.run();
+      }
+    }).compose(result ->
+        result instanceof Future<?> later ? ranLater(operation, later) : Future.succeededFuture(result));
   }
 
   @Override

@@ -42,6 +42,7 @@ public abstract class SharedObject<F> {
   private List<WaitLine> linesToLookAt = List.of(); // few objects have any
   private Turn turn;
   boolean tellsUse;
+  ObjectDeployment deployment; // null unless a user has deployed it as a verticle
   boolean serves; // false while facts are replayed, and in a copy
   List<KeptTimes> keptTimes = List.of(); // few objects have any
 

@@ -20,6 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public abstract class UserObject<F> extends SharedObject<F> {
   private Origin origin; // the latest operation; null before the first
+  private OperationContext context; // likewise
   private long operations; // so far
 
   /** A call that waits for its turn. @param sinceMs on the host's clock */
@@ -74,11 +75,23 @@ public abstract class UserObject<F> extends SharedObject<F> {
     turn().live().requireReadable(fact);
   }
 
+  /** Of the latest operation. */
+  protected final OperationContext operationContext() {
+    return context;
+  }
+
+  /** Lets this thread run the user's code as another operation. @return ends that */
+  protected final Runnable enter(String operation) {
+    LiveObject live = turn().live();
+    Call call = running();
+    origin = Origin.of(live.name, live.incarnation, ++operations, call == null ? null : call.origin());
+    context = new OperationContext(live.host.codeContext(), origin, operation, call);
+    return context.enter();
+  }
+
   @Override
   Object run(OperationModel operation, Arguments arguments) throws Throwable {
-    LiveObject live = turn().live();
-    origin = Origin.of(live.name, live.incarnation, ++operations, running().origin());
-    Runnable leave = live.host.enter(origin);
+    Runnable leave = enter(operation.name());
     try {
       return perform(operation, arguments);
     } finally {

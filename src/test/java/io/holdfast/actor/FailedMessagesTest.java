@@ -72,6 +72,8 @@ class FailedMessagesTest extends Steps {
     Map.of(new MessageFailed(7, "jobs", "put", PUT.args(), false, Optional.of("r"), 5, 2, "no", "at x"), """
         ["message_failed",{"number":7,"object":"jobs","op":"put","args":[1],"to_actor":false,"reminder":"r",\
         "at_ms":5,"times":2,"error":"no","stack":"at x"}]""",
+        new ActorFact.Traced("7", "00-a", "b=1"), """
+        ["traced",{"id":"7","traceparent":"00-a","tracestate":"b=1"}]""",
         new FailureEnded(7), "[\"failure_ended\",{\"number\":7}]").forEach((fact, golden) -> {
           FactCodec codec = ActorObject.STORED.facts();
           assertThat(codec.encode(fact)).asString().isEqualTo(golden);

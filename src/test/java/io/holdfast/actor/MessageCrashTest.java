@@ -16,11 +16,14 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.object.ManualLoop;
 import io.holdfast.overview.ActorUse;
@@ -34,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +60,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @LongTest
 class MessageCrashTest {
+  private static final TraceContext TRACE = TraceContext.of("00-" + "a".repeat(32) + "-" + "b".repeat(16) + "-01",
+      "shop=1");
   private static final int SENDERS = 4;
   private static final int TARGETS = 3;
 
@@ -326,6 +333,71 @@ class MessageCrashTest {
     start();
     assertThat(life.table.use().get(0).kept()).isEqualTo(2);
     assertThat(tried).hasSize(1);
+  }
+
+  private void runScript(String step, TraceContext trace) {
+    life.table.call(new PromisedCall(new CallData(CallTarget.of("script/1"), "run",
+        Arguments.positional(Value.of(step)), Caller.anonymous(), Call.NO_DEADLINE, null, null, trace)));
+  }
+
+  /** Each step but the first two sends its name to a queue. */
+  private void deployStepsOfAnOrder() {
+    Map<String, Function<Scripted, Future<?>>> steps = new HashMap<>();
+    steps.put("order", actor -> {
+      actor.send(Script.class, "2", Steps.step("message"));
+      List.of("once", "anew").forEach(name -> actor.remind(name, Duration.ofSeconds(10), Steps.step(name)));
+      actor.remindEvery("every", Duration.ofSeconds(90), Steps.step("every"));
+      return Future.succeededFuture();
+    });
+    steps.put("put off", actor -> {
+      actor.remind("anew", Duration.ofSeconds(20), Steps.step("anew"));
+      return Future.succeededFuture();
+    });
+    List.of("message", "once", "anew", "every").forEach(name -> steps.put(name, actor -> {
+      actor.send(ObjectCall.of("jobs", "put", name));
+      return Future.succeededFuture();
+    }));
+    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(steps)).read());
+    start();
+  }
+
+  /** Each step that has sent to the queue, and whether the journal has a trace with that message. */
+  private List<String> stepsInTheJournal() {
+    List<String> steps = new ArrayList<>();
+    log.stream().filter(StoredRecord.Turn.class::isInstance).forEach(turn -> {
+      ActorData data = new ActorData();
+      ((StoredRecord.Turn) turn).facts().stream().map(ActorObject.STORED.facts()::decode)
+          .filter(ActorFact.class::isInstance).forEach(fact -> data.apply((ActorFact) fact));
+      data.outbox().stream().filter(sent -> sent.call().object().equals("jobs"))
+          .forEach(sent -> steps.add(sent.call().args() + " " + TRACE.equals(data.traces().of(sent))));
+    });
+    return steps;
+  }
+
+  @Test
+  void messagesAndRemindersKeepTheirTraceThroughACrashAndAnUnloading() {
+    deployStepsOfAnOrder();
+    life.host.stub("script/2", call -> {
+      throw new Unavailable("not before the crash");
+    });
+    runScript("order", TRACE);
+    runScript("put off", null);
+    life.keep(Integer.MAX_VALUE);
+    start();
+    settle();
+    assertThat(stepsInTheJournal()).containsExactly("['message'] true", "['once'] true", "['anew'] false",
+        "['every'] true", "['every'] false");
+    assertThat(life.table.dataOf("script/1").result().snapshot()).as("what is left").singleElement()
+        .isInstanceOf(ActorFact.ReminderSet.class);
+  }
+
+  @Test
+  void noTraceIsStoredWhileAHostCannotReadIt() {
+    deployStepsOfAnOrder();
+    life.protocol = ActorFact.PROTOCOL;
+    runScript("order", TRACE);
+    settle();
+    assertThat(stepsInTheJournal()).hasSize(5).allMatch(step -> step.endsWith("false"));
   }
 
   @Test

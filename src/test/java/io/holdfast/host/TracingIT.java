@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.types.pool.SharedPool;
+import io.holdfast.value.DictValue;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
@@ -55,9 +63,10 @@ class TracingIT {
   private static final String PARENT = "00-" + TRACE + "-00000000000000aa-01";
 
   private final InMemorySpanExporter exporter = InMemorySpanExporter.create();
-  private final Vertx vertx = Vertx.builder().withTracer(new OpenTelemetryTracingFactory(OpenTelemetrySdk.builder()
+  private final OpenTelemetrySdk sdk = OpenTelemetrySdk.builder()
       .setTracerProvider(SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(exporter)).build())
-      .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance())).build())).build();
+      .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance())).build();
+  private final Vertx vertx = Vertx.builder().withTracer(new OpenTelemetryTracingFactory(sdk)).build();
   private Host host;
   private String bridge;
   private SharedQueue<String> jobs;
@@ -106,18 +115,98 @@ class TracingIT {
     return jobs.lease(60_000, Wait.none()).compose(job -> jobs.traceOf(job.id())).await();
   }
 
-  @Test
-  void fromAWebHandlerThroughAQueueToAPythonWorkerIsOneTrace(@TempDir Path packages) throws Exception {
+  /** Runs a script of src/test/python with OpenTelemetry, which it installs there. @return what it prints */
+  private List<String> runPython(String script, Path packages) throws Exception {
     assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
     PythonScript.Interpreter python = PythonScript.newest().get();
     assumeTrue(new ProcessBuilder(python.program().toString(), "-m", "pip", "install", "--quiet", "--target",
         packages.toString(), "opentelemetry-sdk").start().waitFor() == 0, "pip cannot install OpenTelemetry");
+    return PythonScript.run(python, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath()
+        + File.pathSeparator + packages), Path.of("src/test/python", script).toAbsolutePath(), bridge, KEY);
+  }
+
+  @SharedType("order")
+  public interface Order {
+    Future<Void> place();
+
+    @Operation(reads = true)
+    Future<Integer> count();
+
+    Future<Void> close();
+  }
+
+  final class OrderActor extends Actor<OrderActor.State> implements Order {
+    record State() {
+    }
+
+    private void spanOfItsOwn(String name) {
+      sdk.getTracer("shop").spanBuilder(name).startSpan().end();
+    }
+
+    @Override
+    protected State initial() {
+      return new State();
+    }
+
+    @Override
+    public Future<Void> place() {
+      spanOfItsOwn("begins");
+      send(ObjectCall.of("jobs", "made_up"));
+      remind("close", Duration.ZERO, Order::close);
+      return ask(Order.class, "other", Order::count).compose(count -> vertx.executeBlocking(() -> {
+        spanOfItsOwn("blocks");
+        return null;
+      }));
+    }
+
+    @Override
+    public Future<Integer> count() {
+      return Future.succeededFuture(0);
+    }
+
+    @Override
+    public Future<Void> close() {
+      send(ObjectCall.of("jobs", "put", "closed"));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    protected void refused(ObjectCall call, HoldfastException error) {
+      send(ObjectCall.of("jobs", "size"));
+    }
+  }
+
+  @Test
+  void anOrderIsOneTraceThroughQuestionsMessagesRemindersAndRefusals() {
+    vertx.deployVerticle(Actors.of(OrderActor.class, OrderActor::new)).await();
+    vertx.eventBus().request("holdfast.object.order/1", JsonObject.of("op", "place"),
+        new DeliveryOptions().addHeader("traceparent", PARENT)).await();
+    assertThat(List.of(span("begins", SpanKind.INTERNAL), span("blocks", SpanKind.INTERNAL), span("order/count"),
+        span("holdfast"), span("queue/size"), span("order/close"))).extracting(SpanData::getParentSpanId)
+        .containsOnly(span("order/place").getSpanId());
+    assertThat(span("queue/put").getParentSpanId()).isEqualTo(span("order/close").getSpanId());
+    assertThat(traceOfNext().get("traceparent")).contains(TRACE);
+    assertThat(vertx.eventBus().request("holdfast.object.order/1", JsonObject.of("op", "facts", "args",
+        JsonArray.of(0))).await().body()).as("what watchers get").asString().doesNotContain(TRACE);
+  }
+
+  @Test
+  void itGoesOnThroughAnActorInPython(@TempDir Path packages) throws Exception {
+    vertx.deployVerticle(Actors.of(OrderActor.class, OrderActor::new)).await();
+    host.create("pool", SharedPool.WORKERS, DictValue.of()).await();
+    List<String> printed = runPython("traced_actor.py", packages);
+    assertThat(List.of(span("order/count"), span("order/close"))).extracting(SpanData::getParentSpanId)
+        .containsOnly(span("courier/ship").getSpanId());
+    assertThat(printed).containsExactly(span("queue/put").getTraceId());
+  }
+
+  @Test
+  void fromAWebHandlerThroughAQueueToAPythonWorkerIsOneTrace(@TempDir Path packages) throws Exception {
     Router routes = Router.router(vertx);
     routes.post("/orders").respond(request -> jobs.putNowait("red").map("ordered"));
     post(vertx.createHttpServer().requestHandler(routes).listen(0, "127.0.0.1").await().actualPort(), "/orders",
         "", "Accept", "*/*");
-    List<String> worker = PythonScript.run(python, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath()
-        + File.pathSeparator + packages), Path.of("src/test/python/traced_worker.py").toAbsolutePath(), bridge, KEY);
+    List<String> worker = runPython("traced_worker.py", packages);
 
     SpanData client = span("queue/put_nowait", SpanKind.CLIENT);
     assertThat(client.getParentSpanId()).isEqualTo(span("POST").getSpanId());

@@ -1,0 +1,68 @@
+package io.holdfast.object;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The contexts of an object that a user has deployed as a verticle. They have the id, config, class loader and worker
+ * pool of that deployment. But they end with the object, which a second deployment may share for longer.
+ */
+@ApiStatus.Internal
+public final class ObjectDeployment {
+  /** What the object has opened, such as timers. */
+  final CloseFuture resources = new CloseFuture();
+  /** For its turns, which never leave their event loop. */
+  final ContextInternal turns;
+  /** For the methods of a plain class: with the threading model of the deployment. */
+  final ContextInternal methods;
+  private WorkerExecutor pool; // null unless the deployment has one of its own
+
+  private ObjectDeployment(ContextInternal deployment) {
+    turns = like(deployment, ThreadingModel.EVENT_LOOP);
+    methods = deployment.isEventLoopContext() ? turns : like(deployment, deployment.threadingModel());
+    String poolName = deployment.deployment().deployment().options().getWorkerPoolName();
+    if (poolName != null) { // Vert.x closes a pool with its last user, and a user with the context that has made it
+      deployment.owner().createEventLoopContext()
+          .dispatch(ofNoVerticle -> pool = deployment.owner().createSharedWorkerExecutor(poolName));
+    }
+  }
+
+  private ContextInternal like(ContextInternal deployment, ThreadingModel model) {
+    ContextInternal own = deployment.toBuilder().withThreadingModel(model).withCloseFuture(resources).build();
+    own.config(); // it is copied at the first use, when the deployment may be gone
+    return own;
+  }
+
+  /** Makes an object that belongs to this deployment. The factory runs in the object's context, too. */
+  public static <T extends SharedObject<?>> T make(Context deployment, Supplier<T> factory) {
+    ObjectDeployment own = new ObjectDeployment((ContextInternal) deployment);
+    ContextInternal outer = own.turns.beginDispatch();
+    try {
+      T object = factory.get();
+      ((SharedObject<?>) object).deployment = own;
+      if (object instanceof PlainObject<?> plain) {
+        plain.onWorker |= own.methods != own.turns;
+      }
+      return object;
+    } catch (RuntimeException | Error e) {
+      own.close(Future::succeededFuture);
+      throw e;
+    } finally {
+      own.turns.endDispatch(outer);
+    }
+  }
+
+  /** Ends the timers now. @param lastWork completes when the object needs no worker thread any more */
+  void close(Supplier<Future<?>> lastWork) {
+    resources.close();
+    if (pool != null) {
+      turns.runOnContext(ended -> lastWork.get().onComplete(done -> pool.close()));
+    }
+  }
+}
