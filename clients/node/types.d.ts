@@ -801,11 +801,11 @@ export interface SharedPool<V = any> extends SharedObject {
    * nothing. With 'waits', it waits while no worker offers the type.
    */
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
-      Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null }, args?:
-      readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version: number;
-      state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op: string; args: any })[];
-      cancelled: string[]; to_actors: boolean[] } | null; messages: ({ object: string; op: string; args: any })[];
-      lacks: string | null }>;
+      Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
+      object | null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted:
+      boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null;
+      op: string; args: any })[]; cancelled: string[]; to_actors: boolean[] } | null; messages: ({ object: string; op:
+      string; args: any })[]; lacks: string | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -908,8 +908,9 @@ export interface SharedPool<V = any> extends SharedObject {
       number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
       object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
       number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
-      number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?: boolean | null }; args: V[];
-      named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any |
+      null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
+      })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
