@@ -23,11 +23,17 @@ public final class LogBackend {
     }
   }
 
-  /** Runs the action on the thread that logs, before each line is made. It must be cheap, and must not log. */
-  public static void beforeEachLine(Runnable action) {
-    if (isLogback()) {
+  /**
+   * Runs the action on the thread that logs, before each line is made. It must be cheap, and must not log.
+   *
+   * @return false if that is not possible
+   */
+  public static boolean beforeEachLine(Runnable action) {
+    boolean isPossible = isLogback();
+    if (isPossible) {
       Logback.beforeEachLine(action);
     }
+    return isPossible;
   }
 
   private static boolean isLogback() {
