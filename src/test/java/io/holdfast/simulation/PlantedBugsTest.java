@@ -40,6 +40,9 @@ class PlantedBugsTest {
     SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
         "call.fail(new Unavailable(why));\n        return;", "ran, though"),
     LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, last);", "", "ran"),
+    CHANGES_A_SESSION_ON_ANY_THREAD("host.session.Connections", "return clock.ask(() -> {\n      Line before",
+        "return ((java.util.function.Function<Supplier<Future<T>>, Future<T>>) Supplier::get).apply(() -> {\n"
+            + "      Line before", "only the core's thread"),
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though"),
     ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.session.Ledgers", "Collections.max(all.<Long>list())", "floor",
         "has come back"),

@@ -23,9 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -65,16 +63,13 @@ public final class Ledger implements SessionLedger {
     void ended(Session session);
   }
 
-  private record Delayed(Call call, Runnable next) {
-  }
-
   private final int partition;
   private final Node node;
   private final Messenger messenger;
   private final Scheduler clock;
   private final IdBatches questions;
+  private final DelayedCalls delayed;
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
-  private final Map<String, Queue<Delayed>> delayed = new ConcurrentHashMap<>(); // by session
   private final Promise<Void> restored = Promise.promise();
   private volatile SessionRegistry registry = new SessionRegistry();
   private volatile Journal journal; // null until its term begins
@@ -88,6 +83,9 @@ public final class Ledger implements SessionLedger {
     this.messenger = messenger;
     this.clock = clock;
     questions = new IdBatches(clock, ids -> node.ask(this, ids));
+    // Partition 0 only waits for the core's thread: the message that opens a session has come before its first call.
+    delayed = new DelayedCalls(clock,
+        id -> partition == MEMORY && borrow(id) == null ? questions.add(id) : Future.succeededFuture());
   }
 
   // ---------------------------------------------------------------- its term
@@ -318,13 +316,10 @@ public final class Ledger implements SessionLedger {
     }
     String id = call.caller().session();
     Session session = borrow(id);
-    if (session != null && !delayed.containsKey(id)) {
+    if (session != null && !delayed.has(id)) {
       admit(session, call, next);
-      return;
-    }
-    Queue<Delayed> first = new ConcurrentLinkedQueue<>(List.of(new Delayed(call, next)));
-    if (delayed.merge(id, first, (earlier, more) -> earlier.addAll(more) ? earlier : null) == first) {
-      clock.run(() -> lookUp(id));
+    } else {
+      delayed.add(id, failure -> admitLate(sessions.get(id), call, next, failure));
     }
   }
 
@@ -341,27 +336,9 @@ public final class Ledger implements SessionLedger {
     next.run();
   }
 
-  /** The message that opens a session has come before its first call, and has been handled by now. */
-  private void lookUp(String id) {
-    Future<?> asked = partition == MEMORY && borrow(id) == null ? questions.add(id) : Future.succeededFuture();
-    asked.onComplete(answer -> {
-      Queue<Delayed> calls = delayed.get(id);
-      try {
-        for (int left = calls.size(); left > 0; left--) {
-          decide(calls.remove(), sessions.get(id), answer.cause());
-        }
-      } finally { // else one defect would hold up all later calls
-        if (delayed.compute(id, (same, rest) -> rest.isEmpty() ? null : rest) != null) {
-          clock.run(() -> lookUp(id));
-        }
-      }
-    });
-  }
-
-  private void decide(Delayed one, Session session, Throwable failureToAsk) {
-    Call call = one.call;
+  private void admitLate(Session session, Call call, Runnable next, Throwable failureToAsk) {
     if (session != null) {
-      admit(session, call, one.next);
+      admit(session, call, next);
     } else if (failureToAsk != null) {
       call.fail(HoldfastException.ofCallNotMade(failureToAsk));
     } else if (isOpen && messenger.leads(0)) { // its node hears it first, so that the client is disconnected
