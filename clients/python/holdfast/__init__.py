@@ -21,8 +21,8 @@ from .unreadable import Unreadable
 from .versions import version as _version
 
 if TYPE_CHECKING:
-    from .actor_kit import ActorKit as ActorKit
     from .actors import Actor as Actor, Message as Message, reads as reads
+    from .actors.kit import ActorKit as ActorKit
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
@@ -39,5 +39,5 @@ def __getattr__(name: str) -> Any:
         return importlib.import_module("holdfast.aio")
     if name in ("Actor", "ActorKit", "Message", "reads"):  # likewise
         import importlib
-        return getattr(importlib.import_module("holdfast.actor_kit" if name == "ActorKit" else "holdfast.actors"), name)
+        return getattr(importlib.import_module("holdfast.actors" + (".kit" if name == "ActorKit" else "")), name)
     raise AttributeError("module 'holdfast' has no attribute '%s'" % name)

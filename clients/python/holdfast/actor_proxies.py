@@ -7,7 +7,7 @@ from .actor_names import defined
 from .protocol import Settings
 
 if TYPE_CHECKING:
-    from .actor_worker import InProgram
+    from .actors.worker import InProgram
 
 T = TypeVar("T")
 
@@ -43,7 +43,7 @@ class OwnActors:
                 if not any(each.classes.get(kind._type) is kind for each in list(self._by_process.values()))]
 
     def run(self, settings: Settings, classes: Iterable[Any]) -> None:
-        from .actor_worker import InProgram
+        from .actors.worker import InProgram
         self._by_process.setdefault(os.getpid(), InProgram(settings)).add(classes)
 
     def are_running(self) -> bool:

@@ -70,7 +70,7 @@ class Pool:
         """@param host: a private one, whose workers are started with the first task
         @param processes: how many tasks may run at the same time; None for as many as there are workers"""
         self._line, self._host, self._processes = line, host, processes
-        worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
+        worker: Any = importlib.import_module("holdfast.workers")  # which has no types
         self._prepared = worker.Preparation(initializer, initargs, maxtasksperchild, host is None).of
         # while one task runs, the next waits in the host
         self._room = asyncio.Semaphore(MOST_SENT if processes is None else max(1, 2 * processes))

@@ -28,7 +28,7 @@ def key_of(given: Union[None, bytes, str]) -> bytes:
 
 
 def trimmed(key: bytes) -> bytes:
-    """The host's rule, which worker.py has, too. A byte order mark and white space around a text do not belong to it:
+    """The host's rule, which workers have, too. A byte order mark and white space around a text do not belong to it:
     editors add them. Random bytes may end like white space, so they lose only one line end."""
     try:
         text = key.decode("utf-8-sig").strip(_SPACE)

@@ -71,7 +71,7 @@ class Pool(pool.ThreadPool):
                  initargs: Iterable[Any] = (), maxtasksperchild: Optional[int] = None) -> None:
         """@param processes: how many tasks may run at the same time; None for as many as there are workers"""
         self._line = line
-        worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
+        worker: Any = importlib.import_module("holdfast.workers")  # which has no types
         self._prepared = worker.Preparation(initializer, initargs, maxtasksperchild, not line.settings.private).of
         # while one task runs, the next waits in the host
         self._room = threading.BoundedSemaphore(MOST_SENT if processes is None else max(1, 2 * processes))

@@ -139,7 +139,7 @@ class _Substitute:
 
 
 def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
-    worker: Any = importlib.import_module("holdfast.worker")  # a file of its own, without types
+    worker: Any = importlib.import_module("holdfast.workers")  # which has no types
     _leave_signals_to_program()
     _end_with_parent()
     functions = worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {})
@@ -152,7 +152,7 @@ def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
 
 
 def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
-    worker: Any = importlib.import_module("holdfast.worker")
+    worker: Any = importlib.import_module("holdfast.workers")
     _leave_signals_to_program()
     _end_with_parent()
     host = worker.Host(at, key)

@@ -6,9 +6,10 @@ from typing import Any, Callable
 from unittest import mock
 
 import holdfast
-from holdfast import Actor, ActorKit, Message, actor_kit
-from holdfast.actor_links import BridgeLink
-from holdfast.actor_worker import ActorWorker
+from holdfast import Actor, ActorKit, Message
+from holdfast.actors import kit as actor_kit
+from holdfast.actors.links import BridgeLink
+from holdfast.actors.worker import ActorWorker
 
 from .host import FULL, starts_hosts
 

@@ -9,7 +9,8 @@ from datetime import timedelta
 from typing import Any, Callable, ClassVar
 
 import holdfast
-from holdfast import Actor, ActorKit, actor_guards, actor_sends, proxies
+from holdfast import Actor, ActorKit, proxies
+from holdfast.actors import guards as actor_guards, sends as actor_sends
 
 
 @dataclasses.dataclass

@@ -17,7 +17,8 @@ from typing import Any, Callable, Iterator
 from unittest import mock
 
 import holdfast
-from holdfast import actor_names, actor_worker
+from holdfast import actor_names
+from holdfast.actors import worker as actor_worker
 
 from .host import FULL, PACKAGES, starts_hosts
 from .ledgers import Colour, Crowd, Draw, Ledger, Line, Overdrawn, Point, Price, Service, Shell, exactly

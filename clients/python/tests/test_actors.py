@@ -35,7 +35,7 @@ asyncio.run(main())
 '''
 BEYOND_THE_THREADS = '''
 import asyncio, threading, holdfast
-from holdfast import actor_worker
+from holdfast.actors import worker as actor_worker
 
 actor_worker.MOST_THREADS = 3
 together = threading.Barrier(3)

@@ -48,7 +48,7 @@ class ImportsTest(unittest.TestCase):
                                (worker.sent_in_parts, (pickle.dumps(()), "1", code, []))):
             with self.assertRaisesRegex(worker.Lacks, "module 'of_another_project'"):
                 worker.ready(worker.counted, ("1", 1, function, args, {}), {})
-        self.assertEqual({}, worker._counts)
+        self.assertEqual({}, worker.tasks._counts)
 
     def test_instances_are_passed_on_as_they_came(self) -> None:
         ring, node = self.module.Ring([]), self.module.Node(1)

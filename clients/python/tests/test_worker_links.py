@@ -22,7 +22,7 @@ class LinkTest(unittest.TestCase):
                 while True:
                     accepted.send(("#RETURN", accepted.recv()[2]))
         threading.Thread(target=echo, daemon=True).start()
-        for patch in mock.patch.dict(managers.listener_client), mock.patch.object(worker, "process"):
+        for patch in mock.patch.dict(managers.listener_client), mock.patch.object(worker.links, "process"):
             patch.start()
             self.addCleanup(patch.stop)
         self.host = worker.Host("%s:%d" % self.address, KEY)

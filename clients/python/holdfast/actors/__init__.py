@@ -8,13 +8,13 @@ import threading
 from datetime import datetime, timedelta, timezone
 from typing import Any, Callable, ClassVar, Dict, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union, overload
 
-from ._operations import ObjectOperations
-from .actor_calls import Method, method_of, through_proxy
-from .actor_names import Key, actor_at, class_at, defined
-from .actor_sends import by_signature, call_of
-from .actor_values import fill, from_state
-from .proxy import Proxy
-from .times import Span, Time, in_ms, interval_ms, moment_ms
+from .._operations import ObjectOperations
+from ..actor_names import Key, actor_at, class_at, defined
+from ..proxy import Proxy
+from ..times import Span, Time, in_ms, interval_ms, moment_ms
+from .calls import Method, method_of, through_proxy
+from .sends import by_signature, call_of
+from .values import fill, from_state
 
 A = TypeVar("A", bound="Actor")
 P = TypeVar("P", bound=Proxy)

@@ -3,11 +3,11 @@ import functools
 import inspect
 from typing import Any, Callable, Dict, List, Optional, Tuple
 
-from . import proxies
-from ._operations import PARAMETERS, NamespaceOperations
-from .calls import collecting
-from .errors import NoSuchObject
-from .proxy import classes
+from .. import proxies
+from .._operations import PARAMETERS, NamespaceOperations
+from ..calls import collecting
+from ..errors import NoSuchObject
+from ..proxy import classes
 
 Call = Tuple[str, List[Any]]  # an operation, and its arguments by position
 

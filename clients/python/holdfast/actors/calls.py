@@ -5,10 +5,10 @@ import pickle
 from types import CoroutineType
 from typing import Any, Callable, Dict, List, Optional, Sequence, Set, Tuple
 
-from .actor_pickles import StandIn, hints_of, opened, own_error
-from .actor_values import PLAIN, Convert, converts, from_call, to_call
-from .errors import Failed
-from .values import encoded
+from ..errors import Failed
+from ..values import encoded
+from .pickles import StandIn, hints_of, opened, own_error
+from .values import PLAIN, Convert, converts, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
 

@@ -12,8 +12,8 @@ import threading
 import types
 from typing import Any, Dict, Iterator, List, NamedTuple, NoReturn, Optional, Set, Tuple
 
-from .actor_values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, converts, is_mutable
-from .outages import tell
+from ..outages import tell
+from .values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, converts, is_mutable
 
 MOST_WATCHED = 500  # items of one attribute that every call compares
 THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too

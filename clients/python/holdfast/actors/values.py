@@ -13,7 +13,7 @@ import typing
 import uuid
 from typing import Any, Callable, Dict, NamedTuple, Optional, Tuple, TypeVar
 
-from .actor_pickles import StandIn
+from .pickles import StandIn
 
 T = TypeVar("T")
 DEEPEST = 30

@@ -1,0 +1,403 @@
+"""Tests actors without a host."""
+import asyncio
+import copy
+import json
+import traceback
+from collections import Counter, deque
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, is_dataclass, replace
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from time import monotonic
+from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Set, Tuple, Type, TypeVar, cast
+from urllib.parse import unquote
+from uuid import UUID
+
+from .._operations import ObjectOperations
+from ..actor_names import Key, actor_at
+from ..errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable
+from ..times import Span, in_ms
+from ..values import encoded
+from . import Actor, Effects, Message, Recorder, split
+from . import turns as actor_turns
+from .calls import Method, Mismatch
+from .values import COLLECTIONS, PLAIN
+
+A = TypeVar("A", bound=Actor)
+B = TypeVar("B", bound=Actor)
+START_MS = 1_767_225_600_000  # the beginning of 2026
+MOST_STEPS = 100_000
+# The limits of a host.
+MOST_BYTES = 1 << 20
+MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
+LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
+PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
+
+
+@dataclass(eq=False)
+class _Letter:
+    """A message or a reminder of `actor`, with what has become of it so far."""
+
+    actor: str
+    message: Message
+    to_actor: bool = True  # then it waits for a class that can read its arguments
+    reminder: Optional[str] = None
+    repeats: bool = False
+    waits: bool = True
+    since_ms: int = 0
+    times: int = 0
+    error: Optional[Exception] = None
+    about: Optional["_Letter"] = None  # the one that has failed, if this calls refused()
+
+    @property
+    def stack(self) -> str:
+        error = self.error
+        return "" if error is None else "".join(traceback.format_exception(type(error), error, error.__traceback__))
+
+
+class ActorKit(Generic[A]):
+    """Runs actors without a host. When a call returns, its messages are delivered. Time passes when the test says so.
+
+    `sent` has all messages so far. `failures` has the errors that no refused() has handled."""
+
+    def __init__(self, kind: Type[A], key: Key, *others: Type[Actor]) -> None:
+        """
+        @param others: classes of the actors that this one calls. Objects that the kit does not have take every message
+        """
+        self.sent: List[Message] = []
+        self.failures: List[Exception] = []
+        self._type, self._key, self._name = kind._type, key, actor_at(kind, key).name
+        self._now_ms = START_MS
+        self._classes: Dict[str, Type[Actor]] = {}
+        self._states: Dict[str, Tuple[int, Dict[str, Any]]] = {}
+        self._reminders: Dict[str, Dict[str, Dict[str, Any]]] = {}
+        self._stubs: Dict[str, Callable[[Message], Any]] = {}
+        self._outbox: Deque[_Letter] = deque()
+        self._unsent: "Counter[str]" = Counter()  # by sender
+        self._to_itself: "Counter[str]" = Counter()  # of those
+        self._full: Set[str] = set()  # actors whose outboxes have lacked room
+        self._failed: Dict[str, List[_Letter]] = {}
+        self._running: List[str] = []
+        self.restart(kind, *others)
+
+    @property
+    def actor(self) -> A:
+        """Calls the actor under test, as a proxy of `holdfast.Manager` does."""
+        return cast(A, self.other(self._classes[self._type], self._key))
+
+    def other(self, kind: Type[B], key: Key) -> B:
+        """Calls another actor of the kit."""
+        return cast(B, Recorder(kind, key, self._call))
+
+    @property
+    def state(self) -> A:
+        """A copy of the actor under test, to look at its attributes."""
+        made = object.__new__(self._classes[self._type])
+        actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))))
+        return cast(A, made)
+
+    def is_deleted(self) -> bool:
+        """Whether the actor under test has neither a stored state nor a reminder."""
+        return self._name not in self._states and not self._reminders.get(self._name)
+
+    def stub(self, name: str, answer: Callable[[Message], Any]) -> None:
+        """Plays the object of this name: the function answers questions, and refuses a message by raising."""
+        self._stubs[name] = answer
+
+    @property
+    def failed(self) -> List[Any]:
+        """What `holdfast failed` would list: the messages and reminders that have failed, and then those that wait.
+        Each has `actor`, `message`, `reminder` (its name or None), `waits`, `times`, `error` and `stack`."""
+        due = (each.get("letter") for own in self._reminders.values() for each in own.values())
+        return [*(each for own in self._failed.values() for each in own), *self._outbox, *filter(None, due)]
+
+    def retry(self, failed: Any) -> "ActorKit[A]":
+        """Sends one of `failed` again, or tries it now if it waits."""
+        if not failed.waits:
+            self.discard(failed)
+            self._post(_Letter(failed.actor, failed.message, failed.to_actor))
+        elif failed.reminder is not None:
+            self._reminders[failed.actor][failed.reminder].pop("next_ms", None)
+        return self.advance(0)
+
+    def discard(self, failed: Any) -> "ActorKit[A]":
+        """Removes one of `failed`."""
+        if not failed.waits:
+            self._failed[failed.actor].remove(failed)
+        elif failed.reminder is not None:
+            self._end_turn(failed.actor, failed.reminder)
+        else:
+            self._outbox.remove(failed)
+            self._count(failed, -1)
+            self._deliver()
+        return self
+
+    def restart(self, *classes: Type[Actor]) -> "ActorKit[A]":
+        """Goes on with the stored states, and with these versions of their classes."""
+        for kind in classes:
+            actor_turns.described(kind)
+            self._classes[kind._type] = kind
+        self._deliver()
+        return self
+
+    def advance(self, time: Span) -> "ActorKit[A]":
+        """Lets time pass. Reminders come in their order. What was Unavailable is tried again."""
+        end_ms = self._now_ms + in_ms(time)
+        waiting = set()
+        for _ in range(MOST_STEPS):
+            self._deliver()
+            due = [(at_ms, actor, name) for actor, own in self._reminders.items() for name, each in own.items()
+                   if (at_ms := each.get("next_ms", each["at_ms"])) <= end_ms and (actor, name) not in waiting]
+            if not due:
+                self._now_ms = end_ms
+                if any(isinstance(each.error, NoSuchObject) and not self._may_wait(each) for each in self._outbox):
+                    self._deliver()
+                return self
+            at_ms, actor, name = min(due)
+            self._now_ms = max(self._now_ms, at_ms)
+            if not self._remind(actor, name):
+                waiting.add((actor, name))
+        raise RuntimeError("more than %d reminders have come; let less time pass" % MOST_STEPS)
+
+    def _end_turn(self, actor: str, name: str) -> Dict[str, Any]:
+        """A reminder that repeats goes on. @return the reminder as it was"""
+        own = self._reminders[actor]
+        due = own.pop(name)
+        if every_ms := due["every_ms"]:
+            at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
+            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args")}, at_ms=at_ms)
+        return due
+
+    def _remind(self, actor: str, name: str) -> bool:
+        """@return false if it cannot run now"""
+        own = self._reminders[actor]
+        due = self._end_turn(actor, name)
+        failures, every_ms = due.get("failures", 0), due["every_ms"]
+        letter = _Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
+        if self._try(letter):
+            return True
+        if isinstance(letter.error, Unavailable):
+            own[name] = dict(due, letter=letter)
+            return False
+        next_ms = self._now_ms + PAUSES_MS[min(failures, len(PAUSES_MS) - 1)]
+        if self._handles_refusals(actor) or failures == len(PAUSES_MS) or every_ms and next_ms >= own[name]["at_ms"]:
+            self._refuse(letter)
+        else:
+            own[name] = dict(due, letter=letter, failures=failures + 1, next_ms=next_ms)
+        return True
+
+    def _call(self, call: Message, method: Optional[Method]) -> Any:
+        result = self._run(_checked(call, method))
+        self._deliver()
+        return result if method is None else method.result_of(result)
+
+    def _post(self, letter: _Letter) -> None:
+        letter.since_ms = self._now_ms
+        self._outbox.append(letter)
+        self._count(letter, 1)
+
+    def _count(self, letter: _Letter, more: int) -> None:
+        self._unsent[letter.actor] += more
+        if letter.message.object == letter.actor:
+            self._to_itself[letter.actor] += more
+
+    def _may_wait(self, letter: _Letter) -> bool:
+        """For its target to be created."""
+        return not self._handles_refusals(letter.actor) and self._now_ms - letter.since_ms < LONGEST_WAIT_MS
+
+    def _deliver(self) -> None:
+        waiting: Dict[Tuple[str, str], List[_Letter]] = {}
+        has_made_room = False
+        for _ in range(MOST_STEPS):
+            if not self._outbox:
+                self._outbox.extend(each for lane in waiting.values() for each in lane)
+                if not has_made_room:
+                    return
+                waiting, has_made_room = {}, False
+                continue
+            letter = self._outbox.popleft()
+            lane = letter.actor, letter.message.object
+            is_known = lane[1] in self._stubs or self._class_of(lane[1]) is not None
+            is_taken = lane not in waiting and (not is_known or self._try(letter))
+            is_missing = isinstance(letter.error, NoSuchObject) and lane[1] in self._stubs
+            if not is_taken and (lane in waiting or isinstance(letter.error, Unavailable)
+                                 or is_missing and self._may_wait(letter)):
+                waiting.setdefault(lane, []).append(letter)
+                continue
+            self._count(letter, -1)
+            has_made_room = has_made_room or letter.actor in self._full
+            self._full.discard(letter.actor)
+            if not is_taken:
+                self._refuse(letter)
+        raise RuntimeError("one call has led to more than %d messages; look for a cycle" % MOST_STEPS)
+
+    def _try(self, letter: _Letter) -> bool:
+        try:
+            self._run(letter.message, letter)
+            return True
+        except Exception as error:
+            letter.error = error
+            return False
+
+    def _handles_refusals(self, actor: str) -> bool:
+        return actor_turns.handles_refusals(self._classes[actor.partition("/")[0]])
+
+    def _refuse(self, letter: _Letter) -> None:
+        """Tells its actor, or keeps it as failed."""
+        error = cast(Exception, letter.error)
+        if letter.about is None and self._handles_refusals(letter.actor):
+            notice = Message(letter.actor, actor_turns.REFUSED, [*letter.message, _reply(error)])
+            return self._post(_Letter(letter.actor, notice, about=letter))
+        self.failures.append(error if letter.about else cast(Exception, actor_turns.error_in(_reply(error))))
+        failed, own = letter.about or letter, self._failed.setdefault(letter.actor, [])
+        for earlier in own if failed.repeats else ():
+            if (earlier.reminder, earlier.message) == (failed.reminder, failed.message):
+                earlier.times, earlier.error = earlier.times + 1, failed.error
+                return
+        own.append(replace(failed, waits=False, times=1))
+
+    def _class_of(self, name: str) -> Optional[Type[Actor]]:
+        return self._classes.get(name.partition("/")[0]) if "/" in name and name not in self._stubs else None
+
+    def _ask(self, question: Message) -> Any:
+        kind = self._class_of(question.object)
+        if kind is not None and not actor_turns.only_reads(kind._methods.get(question.op)):
+            raise BadArguments("ask is for operations that only read; mark %s.%s @holdfast.reads, or use send"
+                               % (kind.__name__, question.op))
+        if question.object in self._running:
+            raise Denied("the question would wait for ever: %s; use send"
+                         % " -> ".join([*self._running, question.object]))
+        try:
+            return self._run(question)
+        except Exception as error:
+            raise actor_turns.error_in(_reply(error)) from error
+
+    def _run(self, call: Message, letter: Optional[_Letter] = None) -> Any:
+        """@param letter: None for a call of the test, or a question"""
+        name, kind = call.object, self._class_of(call.object)
+        if name in self._stubs:
+            return self._stubs[name](call)
+        if kind is None:
+            raise NoSuchObject("the kit has no '%s'; give it the class, or use stub()" % name)
+        version, state = copy.deepcopy(self._states.get(name, (0, {})))
+        turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
+                "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
+                "now_ms": self._now_ms, "data_only": True}
+        self._running.append(name)
+        began = monotonic()
+        try:
+            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
+        except Mismatch as mismatch:
+            waits = letter and letter.to_actor and not self._handles_refusals(letter.actor)
+            raise (Unavailable if waits else TypeError)(str(mismatch)) from None
+        except actor_turns.Unfit as unfit:
+            raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit
+        finally:
+            self._running.pop()
+        if kind._holdfast_limit_ms and (monotonic() - began) * 1000 > kind._holdfast_limit_ms:
+            raise Timeout("%s.%s took longer than %d ms, the time limit of its class, and had no effect; make it "
+                          "faster, or raise the limit" % (name, call.op, kind._holdfast_limit_ms))
+        encoded((outcome.result,))
+        result = copy.deepcopy(outcome.result)
+        if outcome.effects is not None:
+            if actor_turns.only_reads(kind._methods.get(call.op)):
+                raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
+            self._check(name, outcome.effects, outcome.messages)
+            self._require_room(name, outcome, letter)
+            for message in outcome.messages if call.op != actor_turns.REFUSED else ():
+                target = self._class_of(message.object)
+                if target and message.op not in target._methods and not hasattr(ObjectOperations, message.op):
+                    raise (Unavailable if letter else NoSuchOperation)(
+                        "%s.%s had no effect: it sends '%s' to %s, whose class has no such method; check the name"
+                        % (name, call.op, message.op, message.object))
+            self._commit(name, outcome.effects, outcome.messages)
+        return result
+
+    def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
+        """Refuses what a host would."""
+        reminders = effects["reminders"]
+        kept = {*self._reminders.get(name, ()), *(each["name"] for each in reminders)} - set(effects["cancelled"])
+        if len(messages) > MOST_MESSAGES or len(kept) > MOST_REMINDERS:
+            raise TooLarge("%s may send %d messages in one call, and have %d reminders; send or set fewer"
+                           % (name, MOST_MESSAGES, MOST_REMINDERS))
+        for what, data in (("state", effects["state"]), *(("message", each.args) for each in messages),
+                           *(("reminder", each["args"]) for each in reminders)):
+            if _least_bytes(data) > MOST_BYTES:
+                raise TooLarge("a %s of %s has more than 1 MiB as JSON, the limit; keep less in it" % (what, name))
+        if any(not 0 < len(each["name"]) <= LONGEST_REMINDER_NAME or each["at_ms"] > LATEST_MS for each in reminders):
+            raise BadArguments("a reminder has a name of 1 to %d characters, and comes before the year 2286; check its "
+                               "name and the unit of its time" % LONGEST_REMINDER_NAME)
+        if any(not each.object or each.op == "drop" for each in messages):
+            raise BadArguments("an actor cannot send drop, or call the host; send other calls of objects")
+
+    def _require_room(self, name: str, outcome: actor_turns.Outcome, letter: Optional[_Letter]) -> None:
+        """In the outbox, and among the failed messages. A message may fill the outbox twice, a refusal three times."""
+        known = {*self._reminders.get(name, ()), letter and letter.reminder}
+        adds = any(each["name"] not in known for each in (outcome.effects or {})["reminders"])
+        if len(self._failed.get(name, ())) >= MOST_MESSAGES and (outcome.messages or adds):
+            raise TooLarge("%s keeps %d failed messages, so it cannot send or add a reminder; retry or discard them"
+                           % (name, MOST_MESSAGES))
+        outboxes = 1 if letter is None or letter.reminder else 3 if letter.about else 2
+        if outcome.messages and self._unsent[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
+            is_own = outboxes > 1 and letter and letter.actor == name
+            if is_own and self._to_itself[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
+                raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
+                               "Keep the backlog in a queue, and send fewer messages at a time" % name)
+            self._full.add(name)
+            raise Unavailable("the outbox of %s is full, at %d messages; try again later" % (name, MOST_MESSAGES))
+
+    def _commit(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
+        if effects["deleted"]:
+            self._states.pop(name, None)
+        if effects["state"] is not None:
+            self._states[name] = effects["version"], effects["state"]
+        own = self._reminders.setdefault(name, {})
+        for cancelled in effects["cancelled"]:
+            del own[cancelled]
+        own.update((each["name"], each) for each in effects["reminders"])
+        self.sent.extend(messages)
+        for message, to_actor in zip(messages, effects["to_actors"]):
+            self._post(_Letter(name, message, to_actor))
+
+
+def _checked(call: Message, method: Optional[Method]) -> Message:
+    """Fails as a worker does if the call cannot travel. It stays as it was written, for the test to look at."""
+    encoded((actor_turns.as_sent(call, method).args,))
+    return call
+
+
+def _reply(error: Exception) -> Dict[str, Any]:
+    """What a host tells an actor of the error of another object."""
+    name = type(error).__name__
+    return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error),
+            "attributes": {its: each for its, each in vars(error).items() if _is_data(each)}}
+
+
+def _is_data(value: Any, depth: int = 7) -> bool:
+    if type(value) in (dict, *COLLECTIONS):
+        parts = [*value, *value.values()] if type(value) is dict else value
+        return depth >= 0 and all(_is_data(each, depth - 1) for each in parts)
+    return depth >= 0 and type(value) in (*PLAIN, Decimal, UUID, date, datetime, timedelta)
+
+
+def _least_bytes(data: Any) -> int:
+    """As JSON, without the tags that a host adds."""
+    if isinstance(data, dict):
+        return 1 + sum(2 + _least_bytes(key) + _least_bytes(item) for key, item in data.items())
+    if isinstance(data, (list, tuple, set, frozenset)):
+        return 1 + sum(1 + _least_bytes(item) for item in data)
+    if isinstance(data, (str, float, bool, type(None))):
+        return len(json.dumps(data, ensure_ascii=False).encode(errors="replace"))
+    if isinstance(data, (bytes, int)):
+        return len(data) * 4 // 3 if isinstance(data, bytes) else 1 + data.bit_length() * 3 // 10
+    return _least_bytes(getattr(data, "__dict__", None)) if is_dataclass(data) and not isinstance(data, type) else 1
+
+
+def _finish(method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
+    """On another thread, because the test may have an event loop of its own."""
+    async def awaited(get: Callable[[], Any]) -> Any:
+        return get()
+
+    effects.wait = awaited
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(asyncio.run, method).result()

@@ -1,0 +1,125 @@
+"""The two ways from a worker of actors to the host's pool. Each link is a session, and makes one call at a time."""
+import binascii
+import functools
+import io
+import pickle
+from typing import Any, Dict, Protocol, Sequence, Tuple
+
+from .. import workers
+from ..protocol import Settings, prefix_of
+from ..proxy import pinned, proxy_of
+from ..sync import Connection
+from ..values import Find, Opener, encoded
+from .pickles import WithAttributes, opened
+
+worker: Any = workers  # which has no types
+LEASE_S = 5.0  # for so long, the calls of a killed worker wait before another one gets them
+
+
+class Link(Protocol):
+    is_of_user: bool  # then nobody opens the instances that it sends
+
+    def call(self, op: str, *args: Any) -> Any:
+        """Calls an operation of the pool."""
+
+    def arguments(self, task: Dict[str, Any]) -> Tuple[Sequence[Any], Dict[str, Any]]:
+        """Those of a task, by position and by name."""
+
+    def result(self, value: Any) -> Dict[str, Any]:
+        """The part of an answer that has this result."""
+
+    def error(self, error: BaseException) -> Dict[str, Any]:
+        """The exception as the pool takes it."""
+
+    def close(self) -> None:
+        """Ends the session. The host gives its tasks to others."""
+
+
+class _Reader(pickle.Unpickler):
+    def __init__(self, data: bytes, find: Find) -> None:
+        super().__init__(io.BytesIO(data))
+        self._find = find
+
+    def find_class(self, module: str, name: str) -> Any:
+        return self._find(module, name)
+
+
+class ListenerLink:
+    """Through the Python listener, which takes only the shared key."""
+
+    is_of_user = False
+
+    def __init__(self, host: Any, classes: Tuple[Any, ...]) -> None:
+        self._link, self._classes = worker.Link(host), classes
+
+    def call(self, op: str, *args: Any) -> Any:
+        return self._link.take(*args) if op == "take" else self._link.ask(worker.WORKERS, op, *args)
+
+    def arguments(self, task: Dict[str, Any]) -> Tuple[Sequence[Any], Dict[str, Any]]:
+        args, named = worker.opened(task, self._loads)
+        return args, named
+
+    def _loads(self, data: bytes) -> Any:
+        try:
+            return pickle.loads(data)
+        except Exception:  # whatever a class does
+            return opened(lambda find: _Reader(data, find).load(), self._classes, True)
+
+    def result(self, value: Any) -> Dict[str, Any]:
+        return {"pickle": worker.dumps(value)}
+
+    def error(self, error: BaseException) -> Dict[str, Any]:
+        return dict(worker.raised(error, WithAttributes(error, worker.dumps)))
+
+    def close(self) -> None:
+        self._link.close()
+
+
+class _Opener(Opener):
+    """An argument that cannot be opened must fail its call, not the session."""
+
+    classes: Tuple[Any, ...] = ()
+
+    def pickled(self, text: str) -> Any:
+        data = binascii.a2b_base64(text)
+        try:
+            return self.loads(data)
+        except Exception:  # whatever a class does
+            return opened(functools.partial(self.loads, data), self.classes, self.instances)
+
+
+class BridgeLink:
+    """Through the bridge, which has users and TLS."""
+
+    def __init__(self, settings: Settings, classes: Tuple[Any, ...]) -> None:
+        self.is_of_user = settings.user is not None
+        opener = _Opener(lambda at: pinned(proxy_of(self._line, at)), settings.instances)
+        opener.classes = classes
+        self._line: Connection = Connection(settings._replace(lease=min(settings.lease, LEASE_S), idle=None), opener)
+        try:
+            self._line.open()
+        except BaseException:
+            self.close()
+            raise
+
+    def call(self, op: str, *args: Any) -> Any:
+        return self._line.call(prefix_of(worker.WORKERS), op, '","args":' + encoded(args))
+
+    def arguments(self, task: Dict[str, Any]) -> Tuple[Sequence[Any], Dict[str, Any]]:
+        return task["args"], task["named"]
+
+    def result(self, value: Any) -> Dict[str, Any]:
+        encoded((value,))  # fails now, while the caller can be told why
+        return {"result": value}
+
+    def error(self, error: BaseException) -> Dict[str, Any]:
+        sent = WithAttributes(error, worker.dumps)
+        described = dict(worker.raised(error, sent))
+        if described.pop("pickle", None) and not self.is_of_user:
+            described["instance"] = sent
+        return described
+
+    def close(self) -> None:
+        for waiting in self._line.session.unanswered():  # its answer wakes the thread that reads
+            self._line.cancel(waiting)
+        self._line.close()

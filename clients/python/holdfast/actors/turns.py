@@ -1,0 +1,182 @@
+"""Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
+import inspect
+import marshal
+import weakref
+from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Type
+
+from ..actor_names import actor_at, class_at
+from ..errors import TooLarge, error_of
+from . import Actor, Effects, Message, Take, split
+from .calls import Method, Mismatch, method_of
+from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
+from .values import Writer, attributes, fill, from_state
+
+REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
+# No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
+_MOST_BYTES = 4 << 20
+
+
+class Unfit(Exception):
+    """This class cannot run the call, and another version of it may. The text says what that needs."""
+
+
+class Outcome(NamedTuple):
+    """`result` is as it travels. `effects` is None if the method has only read."""
+
+    result: Any
+    effects: Optional[Dict[str, Any]]
+    messages: List[Message]
+
+
+def described(kind: Type[Actor]) -> Dict[str, Any]:
+    """The class as a host takes it. @raises TypeError: if it has no type, or its defaults cannot be stored"""
+    actor_at(kind, "")
+    _initial(kind)
+    methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()}
+    return {"doc": _summary(kind), "methods": methods,
+            "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms}}
+
+
+def handles_refusals(kind: Type[Actor]) -> bool:
+    return kind.refused is not Actor.refused
+
+
+def only_reads(method: Any) -> bool:
+    return hasattr(method, "_holdfast_reads")
+
+
+def error_in(reply: Dict[str, Any]) -> BaseException:
+    """The exception for what another object has answered."""
+    error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
+    vars(error).update({name: each for name, each in (reply.get("attributes") or {}).items()
+                        if not hasattr(error, name)})
+    return error
+
+
+def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:
+    """The call as it travels."""
+    if method is None:
+        return call
+    args, named = method.sent(*split(call.args), as_user)
+    return call._replace(args=named or list(args))
+
+
+def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dict[str, Any],
+        ask: Callable[[Message], Any], sent: Take, finish: Callable[[Coroutine[Any, Any, Any], Effects], Any],
+        is_test: bool = False) -> Outcome:
+    """Raises Unfit or Mismatch before the method begins, or what that raises.
+
+    @param finish: runs an async method to its end"""
+    name, method = turn["method"], method_of(kind, turn["method"])
+    if name == REFUSED:
+        name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
+    elif method is None:
+        raise Unfit("a class of %s with the method '%s'" % (kind._type, name))
+    actor = (kind._factory or kind)()
+    if type(actor) is not kind or "_effects" in vars(actor):
+        raise TypeError("the factory of %s must return a new instance of that class each time" % kind.__name__)
+    effects = actor._effects = Effects(turn, ask, sent)
+    given = None if turn["version"] else members_of(actor)
+    before = load(actor, turn["version"], turn["state"])
+    if method is not None:
+        args, named = method.received(args, named)
+    shared = watch_of(kind)
+    is_thorough = shared.is_thorough(name) or is_test
+    own = InstanceWatch(actor, is_thorough)
+    caches = CacheWatch(actor) if is_thorough else None
+    if given and is_thorough:
+        warn_of_replaced(actor, given)
+    begun = shared.begin(is_thorough)
+    try:
+        result = getattr(actor, name)(*args, **named)
+        if inspect.iscoroutine(result):
+            result = finish(result, effects)
+    finally:
+        effects.end()
+        refusal = shared.end(begun, is_thorough)
+        members, values, instance = members_of(actor), _values(actor), weakref.ref(actor)
+        del actor
+        if (held := instance()) is not None:
+            freeze(held)
+    if refusal is not None:
+        raise refusal
+    own.check(members)
+    if caches is not None:
+        caches.check(members)
+    if effects.unset:
+        shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
+                    "it as self.remind(name, when).method()" % (name, min(effects.unset)))
+    result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
+    state = _changed(kind, values, _initial(kind) if effects.deleted else before)
+    cancelled = [name for name in turn["reminders"] if name not in effects.due]
+    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages):
+        return Outcome(result, None, [])
+    return Outcome(result, {"deleted": effects.deleted, "version": kind._version, "state": state,
+                            "reminders": list(effects.reminders.values()), "cancelled": cancelled,
+                            "to_actors": [to_actor for _, to_actor in effects.messages]},
+                   [message for message, _ in effects.messages])
+
+
+def _as_written(message: Message) -> Message:
+    """With the arguments that the sender has given, if its target's class can still take them."""
+    method = method_of(class_at(message.object), message.op)
+    try:
+        args, named = split(message.args) if method is None else method.received(*split(message.args))
+    except Mismatch:
+        return message
+    return message._replace(args=named or list(args))
+
+
+def load(actor: Actor, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+    """Gives the actor a stored state. @return the same in the form of its own version"""
+    try:
+        if version > actor._version:
+            raise TypeError("this one has version %d" % actor._version)
+        fill(actor, actor.upgrade(version, state) if 0 < version < actor._version else state, from_state)
+        return state_of(actor)
+    except Exception as error:  # whatever upgrade() does
+        raise Unfit("a class of %s that can take its state of version %d (%s: %s)"
+                    % (actor._type, version, type(error).__name__, error)) from error
+
+
+def state_of(actor: Actor) -> Dict[str, Any]:
+    return _state(type(actor), _values(actor))
+
+
+def _initial(kind: Type[Actor]) -> Dict[str, Any]:
+    return _state(kind, _values(fill(object.__new__(kind), {}, from_state)))
+
+
+def _values(actor: Actor) -> Dict[str, Any]:
+    return {name: getattr(actor, name, None) for name in attributes(type(actor))}
+
+
+def _state(kind: Type[Actor], values: Dict[str, Any]) -> Dict[str, Any]:
+    """A copy, as data. @raises TypeError: names the attribute that cannot be stored"""
+    state, writer = {}, Writer()
+    for name, hint in attributes(kind).items():
+        try:
+            state[name] = writer.write(values[name], hint)
+        except TypeError as error:
+            raise TypeError("the attribute '%s' of %s cannot be stored: %s. The call had no effect"
+                            % (name, kind.__name__, error)) from None
+    return state
+
+
+def _changed(kind: Type[Actor], values: Dict[str, Any], before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
+    state = _state(kind, values)
+    exact = _exact(state)
+    if len(exact) > _MOST_BYTES:
+        largest = max(state, key=lambda name: len(_exact(state[name])))
+        raise TooLarge("the state of %s has more than 1 MiB, the limit, most of it in the attribute '%s'; keep less in "
+                       "one actor. The call had no effect" % (kind.__name__, largest))
+    return None if exact == _exact(before) else state
+
+
+def _exact(data: Any) -> bytes:
+    """To compare states: 1 and True are equal, but different states. This format ignores the identity of objects."""
+    return marshal.dumps(data, 2)
+
+
+def _summary(thing: Any) -> str:
+    return inspect.cleandoc(thing.__doc__ or "").split("\n\n")[0]

@@ -1,0 +1,331 @@
+"""A worker that runs the methods of actors. It keeps nothing from one call to the next."""
+import asyncio
+import contextlib
+import functools
+import os
+import pickle
+import secrets
+import threading
+from concurrent.futures import Future, ThreadPoolExecutor
+from multiprocessing import AuthenticationError
+from multiprocessing.managers import RemoteError
+from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
+
+from ..actor_names import defined
+from ..errors import BY_CODE, Denied, NoSuchObject, Unavailable
+from ..outages import tell
+from ..processes import forget, stop_at_exit
+from ..protocol import Settings, addresses_of
+from ..proxy import classes as proxy_classes
+from . import Actor, Effects, Message
+from . import turns as actor_turns
+from .calls import Mismatch
+from .links import BridgeLink, Link, ListenerLink, worker
+from .sends import by_type
+
+MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
+MOST_SHARES = 8  # with more types, they share the threads of so many
+MOST_ASKING = 2_000  # each has a thread and a connection
+MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
+IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
+LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
+# The host has understood the request and said no, or it could not be written. Another attempt would not help.
+_REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
+
+
+class _Stay:
+    """The time for which the worker is attached under one id."""
+
+    def __init__(self) -> None:
+        self.id = secrets.token_hex(16)
+        self.over = threading.Event()
+        self.threads = self.busy = self.asking = 0
+
+
+class ActorWorker:
+    """Has a thread for each call that runs, and one more that waits for the next. Async methods share an event loop."""
+
+    def __init__(self, connect: Callable[[Tuple[Any, ...]], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
+        """@param connect: takes the classes"""
+        self._connect, self._name, self._pid = connect, name, os.getpid()
+        self._classes = {kind._type: kind for kind in classes}
+        self._offers = {name: actor_turns.described(kind) for name, kind in self._classes.items()}
+        self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
+        self._lock = threading.Lock()
+        self._links: Set[Link] = set()
+        self._own_objects: Set[str] = set()  # not built in. They may be busy, so each is asked for its type only once
+        self._stay = _Stay()
+        self._closed = threading.Event()
+        self._loop: Optional[asyncio.AbstractEventLoop] = None
+
+    def start(self, timeout: Optional[float] = None) -> None:
+        """Returns when the host knows the classes. Raises why the host refuses them."""
+        attached: "Future[None]" = Future()
+        threading.Thread(target=self._attend, args=(attached,), name="holdfast-actors", daemon=True).start()
+        try:
+            attached.result(timeout)
+        except BaseException:
+            self.close()
+            raise
+
+    def retire(self, wait_ms: Optional[int]) -> None:
+        """Takes no more calls, and waits so long for those that run."""
+        with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
+            link.call("leave", self._stay.id, wait_ms)
+
+    def leave(self) -> None:
+        """Finishes the calls that run, and closes."""
+        self.retire(None)
+        self.close()
+
+    def close(self) -> None:
+        """Other workers get the calls that still run."""
+        if self._pid != os.getpid() or self._closed.is_set():
+            return
+        self._closed.set()
+        self._stay.over.set()
+        for link in list(self._links):
+            link.close()
+        if self._loop is not None:
+            self._loop.call_soon_threadsafe(self._loop.stop)
+
+    @contextlib.contextmanager
+    def _link(self) -> Iterator[Link]:
+        link = self._connect(tuple(self._classes.values()))
+        self._links.add(link)
+        try:
+            if self._closed.is_set():
+                raise EOFError
+            yield link
+        finally:
+            self._links.discard(link)
+            link.close()
+
+    def _attend(self, attached: "Future[None]") -> None:
+        """Attaches, and does so again whenever the host was away."""
+        pause = 0.0
+        while not self._closed.wait(pause):
+            stay = self._stay = _Stay()
+            try:
+                with self._link() as link:
+                    link.call("attach", stay.id, self._name)
+                    for name, offer in self._offers.items():
+                        link.call("offer_actor", name, stay.id, offer)
+                    link.call("take", stay.id, [], 0, 0)  # a user may lack this permission
+                    self._count(stay, 0)
+                    if not attached.done():
+                        attached.set_result(None)
+                    pause = 0
+                    while True:
+                        link.call("take", stay.id, [], 0, None)
+            except Exception as error:
+                if not attached.done() and isinstance(error, _REFUSALS):
+                    return attached.set_exception(error)
+                if not pause and not self._closed.is_set() and threading.main_thread().is_alive():
+                    tell("the actors of the worker %s are not attached, and try again: %s", self._name,
+                         str(error).strip() or "the connection has ended")
+            finally:
+                stay.over.set()
+            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
+
+    def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
+        """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:
+        their answers may need a thread of this worker."""
+        with self._lock:
+            if more_asking > 0 and stay.asking >= MOST_ASKING:
+                raise Unavailable("%d calls of the worker %s wait in ask, the limit; try again later, or start more "
+                                  "workers" % (MOST_ASKING, self._name))
+            stay.busy += more_busy
+            stay.asking += more_asking
+            if stay.busy == stay.threads and stay.threads - stay.asking < self._most_threads:
+                if stay.threads == MOST_THREADS:
+                    worker.allow_many_connections()
+                with contextlib.suppress(RuntimeError):  # the system has no more threads, so the next call waits
+                    threading.Thread(target=self._serve, args=(stay,), name="holdfast-actor", daemon=True).start()
+                    stay.threads += 1
+
+    def _retires(self, stay: _Stay, was_idle: bool) -> bool:
+        with self._lock:
+            is_spare = stay.threads - stay.busy > 1 if was_idle else stay.threads - stay.asking > self._most_threads
+            stay.threads -= is_spare
+            return is_spare
+
+    def _serve(self, stay: _Stay) -> None:
+        """After any trouble it begins a new session, so that the host hands out again what the old one had taken."""
+        pause = 0.0
+        while not stay.over.wait(pause):
+            try:
+                with self._link() as link:
+                    return self._work(stay, link)
+            except (OSError, EOFError, LookupError, RemoteError):
+                pass  # the host is away or has forgotten the worker, which _attend() reports
+            except Exception as error:
+                if not stay.over.is_set():
+                    tell("the worker %s cannot take a call of an actor: %r", self._name, error)
+            pause = 0.2
+
+    def _work(self, stay: _Stay, link: Link) -> None:
+        done: List[Dict[str, Any]] = []
+        while True:
+            try:
+                if done and stay.threads - stay.asking > self._most_threads:  # it was started while others asked
+                    link.call("take", stay.id, done, 0, 0)
+                    done = []
+                    if self._retires(stay, False):
+                        return
+                tasks = link.call("take", stay.id, done, 1, IDLE_MS)
+            except _REFUSALS as error:
+                why = worker.refused("the host cannot take the answer, so the call had no effect: %s" % error)
+                link.call("take", stay.id, [{"id": each["id"], "error": why} for each in done], 0, 0)
+                raise
+            if not tasks and self._retires(stay, True):
+                return
+            done = [dict(self._answer(stay, link, task), id=task["id"]) for task in tasks if "turn" in task]
+
+    def _answer(self, stay: _Stay, link: Link, task: Dict[str, Any]) -> Dict[str, Any]:
+        turn: Dict[str, Any] = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
+        troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
+        in_use = threading.Lock()  # the link takes one call at a time, and the method may have threads
+        is_over = False
+
+        def call(op: str, argument: Any) -> Any:
+            try:
+                return link.call(op, stay.id, task["id"], argument)
+            except (OSError, EOFError, RemoteError) as error:
+                if not isinstance(error, _REFUSALS):
+                    troubles.append(error)
+                raise
+
+        def ask(question: Message) -> Any:
+            with in_use:
+                if is_over:
+                    raise RuntimeError("the call of this actor has ended; ask before the method returns")
+                self._count(stay, 0, 1)
+                try:
+                    reply = call("actor_asks", question._asdict())
+                finally:
+                    self._count(stay, 0, -1)
+            if reply["code"]:
+                raise actor_turns.error_in(reply)
+            return reply["result"]
+
+        sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
+        self._count(stay, 1)
+        try:
+            try:
+                outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, sent,
+                                          self._finish)
+            finally:
+                with in_use:
+                    is_over = True
+            answer = dict(link.result(outcome.result), effects=outcome.effects)
+            if outcome.messages:
+                call("actor_sends", [message._asdict() for message in self._for_their_types(outcome, call)])
+        except actor_turns.Unfit as unfit:
+            answer = {"lacks": str(unfit)}
+        except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
+            answer = {"lacks": "code that can read these arguments (%s)" % str(mismatch).partition(". It did not")[0]}
+            if not turn.get("waits_for_code"):
+                answer["error"] = _described(link, TypeError(str(mismatch)), turn["method"])
+        except BaseException as error:  # sys.exit() too: the caller has to know
+            answer = {"error": _described(link, error, turn["method"])}
+        finally:
+            self._count(stay, -1)
+        if troubles:
+            raise troubles[0]
+        return answer
+
+    def _for_their_types(self, outcome: actor_turns.Outcome, call: Callable[[str, Any], Any]) -> Iterator[Message]:
+        """The messages. This asks the host, so it is not done in the method, which may run on the event loop."""
+        replies: Dict[str, Dict[str, Any]] = {}
+
+        def type_of(name: str) -> Optional[str]:
+            if name not in replies and name not in self._own_objects:
+                with contextlib.suppress(Denied):  # then its user has to name the type
+                    replies[name] = call("actor_asks", Message(name, "describe", [])._asdict())
+            reply = replies.get(name, {})
+            if reply.get("code") == NoSuchObject.__name__:
+                raise NoSuchObject(name)
+            details = reply.get("result") or {}
+            found: Optional[str] = None if "reminders" in details else details.get("type")  # an actor may be a "queue"
+            if not reply.get("code") and found not in proxy_classes and len(self._own_objects) < MOST_OWN_OBJECTS:
+                self._own_objects.add(name)
+            return found
+
+        for message, to_actor in zip(outcome.messages, (outcome.effects or {})["to_actors"]):
+            is_open = not to_actor and isinstance(message.args, dict)
+            of_proxy = by_type(message.object, message.op, message.args, type_of) if is_open else None
+            yield Message(message.object, *of_proxy) if of_proxy else message
+
+    def _finish(self, method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
+        with self._lock:
+            if self._loop is None:
+                self._loop = asyncio.new_event_loop()
+                threading.Thread(target=_run, args=(self._loop,), name="holdfast-actor-loop", daemon=True).start()
+        loop = self._loop
+        with ThreadPoolExecutor(1) as asker:  # has a thread only if the method asks
+            effects.wait = lambda get: loop.run_in_executor(asker, get)
+            result, error = asyncio.run_coroutine_threadsafe(_caught(method), loop).result()
+        if error is not None:
+            raise error
+        return result
+
+
+def _run(loop: asyncio.AbstractEventLoop) -> None:
+    with contextlib.closing(loop):
+        loop.run_forever()
+
+
+async def _caught(method: Coroutine[Any, Any, Any]) -> Tuple[Any, Optional[BaseException]]:
+    try:
+        return await method, None
+    except BaseException as error:  # SystemExit would end the loop of all actors
+        return None, error
+
+
+def _described(link: Link, error: BaseException, method: str) -> Dict[str, Any]:
+    if type(error) in BY_CODE.values() and method != actor_turns.REFUSED:  # which is never tried again
+        return {"type": "holdfast." + type(error).__name__, "message": str(error)}
+    described = link.error(error)
+    if all(type(each) in worker.PLAIN for each in error.args):
+        described["arguments"] = list(error.args)
+    return described
+
+
+def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optional[ActorWorker]:
+    """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
+    classes = [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
+    settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
+    connect = functools.partial(BridgeLink, settings) if user else functools.partial(ListenerLink, host)
+    return ActorWorker(connect, name, classes) if classes else None
+
+
+class InProgram:
+    """The actors that a manager runs on threads of its own process."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.pid = os.getpid()
+        self.classes: Dict[str, Type[Actor]] = {}
+        self._settings = settings
+        self._lock = threading.Lock()
+        self._worker: Optional[ActorWorker] = None
+
+    def add(self, classes: Iterable[Type[Actor]]) -> None:
+        """A class replaces an earlier one of its type, as when a notebook's cell runs again."""
+        with self._lock:
+            wanted = {**self.classes, **{kind._type: kind for kind in classes}}
+            if wanted == self.classes:
+                return
+            new = ActorWorker(functools.partial(BridgeLink, self._settings), "actors-%d" % self.pid, wanted.values())
+            new.start(self._settings.patience)
+            old, self._worker, self.classes = self._worker, new, wanted
+            if old is None:
+                stop_at_exit(self.close)
+            else:
+                old.retire(0)
+                threading.Thread(target=old.leave, daemon=True).start()
+
+    def close(self) -> None:
+        if self._worker is not None:
+            forget(self.close)
+            self._worker.close()

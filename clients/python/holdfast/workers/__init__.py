@@ -1,0 +1,20 @@
+"""The parts of worker.py. They need Python 3.8 or later, and import nothing else of this package, because
+`holdfast worker` brings them along for a Python that lacks the client or has another version of it."""
+# ruff: noqa: F403
+import sys
+
+from .base import *
+from .calls import *
+from .functions import *
+from .keys import *
+from .lending import *
+from .links import *
+from .objects import *
+from .offers import *
+from .pickles import *
+from .pools import *
+from .supervisor import *
+from .tasks import *
+
+# Functions of this package travel by name, and each worker may have loaded it under another one.
+sys.modules.setdefault("holdfast_worker", sys.modules[__name__])

@@ -1,0 +1,113 @@
+"""Connections to the Python listener of the host."""
+# mypy: ignore-errors
+import pickle
+import socket
+from multiprocessing import connection, managers, process
+
+from .pickles import dumps, passed_on
+
+WORKERS = "workers"  # the name of the host's pool
+GREETING_S = 10  # how long the host may take for its first words
+# after 10 s of silence the system asks 3 times, every 5 s. macOS has the second name for the first option
+PROBES = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
+LONG = b"\xff" * 4  # in place of the length of a message: it follows in 8 bytes
+
+
+class Host:
+    """Where the host is, and its key."""
+
+    def __init__(self, at, authkey):
+        name, _, port = at.rpartition(":")
+        self.address, self.authkey = (name.strip("[]"), int(port)), authkey
+        process.current_process().authkey = authkey  # for the proxies among arguments
+        managers.listener_client["pickle"] = connection.Listener, watched_client
+
+
+def watch_peer(made: socket.socket) -> None:
+    """Has the system ask an idle peer as often as the host does. A host that has given up a connection while the
+    network was away cannot say so, and by default the system would ask after two hours."""
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    for name, value in PROBES.items():
+        if hasattr(socket, name):
+            made.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
+
+
+def watched_client(address, family=None, authkey=None) -> connection.Connection:
+    """The connection of a proxy among the arguments: a function that waits there would occupy its worker."""
+    made = connection.Client(address, family, authkey)
+    if isinstance(address, tuple):
+        same = socket.socket(fileno=made.fileno())
+        watch_peer(same)
+        same.setblocking(True)  # it has got the program's default timeout
+        same.detach()
+    return made
+
+
+class Link:
+    """A connection to the host's pool. It takes one request at a time.
+
+    It is no Connection of multiprocessing, which fails if the program has a default timeout or uses gevent."""
+
+    def __init__(self, host):
+        self.socket = socket.create_connection(host.address, GREETING_S)
+        self.input = self.socket.makefile("rb")
+        try:
+            self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            watch_peer(self.socket)
+            try:
+                self.input.peek(1)
+            except socket.timeout:
+                raise OSError("it does not answer; is this the address of the host's python entrance?") from None
+            self.socket.settimeout(None)
+            connection.answer_challenge(self, host.authkey)
+            connection.deliver_challenge(self, host.authkey)
+            self.ask(None, "accept_connection", "MainProcess|worker")
+        except BaseException:
+            self.close()
+            raise
+
+    def send_bytes(self, data: bytes) -> None:
+        size = len(data)
+        head = size.to_bytes(4, "big") if size < 1 << 31 else LONG + size.to_bytes(8, "big")
+        for piece in (head + data,) if size < 16_384 else (head, data):  # no copy of a long one
+            self.socket.sendall(piece)
+
+    def recv_bytes(self, most=None) -> bytes:
+        head = self._read(4)
+        size = int.from_bytes(self._read(8) if head == LONG else head, "big")
+        if most is not None and size > most:
+            raise OSError("its answer is too long; is this the address of the host's python entrance?")
+        return self._read(size)
+
+    def _read(self, size: int) -> bytes:
+        data = self.input.read(size)
+        if len(data) < size:
+            raise EOFError
+        return data
+
+    def ask(self, ident, method, *arguments):
+        return self.send(dumps((ident, method, arguments, {})))
+
+    def take(self, *arguments):
+        return self.send(pickle.dumps((WORKERS, "take", arguments, {})))  # plain data, and often
+
+    def send(self, request):
+        self.send_bytes(request)
+        kind, result = passed_on(self.recv_bytes())
+        if kind == "#RETURN":
+            return result
+        raise result if kind == "#ERROR" else managers.RemoteError(result)
+
+    def close(self):
+        """Ends it, also for a thread that waits for an answer."""
+        try:
+            self.socket.shutdown(socket.SHUT_RDWR)
+        except OSError:
+            pass  # the host has closed it
+        self.socket.close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *error):
+        self.close()

@@ -1,0 +1,92 @@
+"""Starts the processes of workers, replaces them, and ends them."""
+# mypy: ignore-errors
+import os
+import pickle
+import signal
+import subprocess
+import sys
+import threading
+import time
+
+from .base import UNUSABLE, say
+
+STARTED = "--started-by-worker"  # the only argument of a process whose parent sends it what it needs
+PROGRAM = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "worker.py")
+
+
+class Stop:
+    """What SIGTERM and Ctrl-C ask for: the first lets the processes finish their calls, for so many seconds at most,
+    and the second ends them at once."""
+
+    def __init__(self, seconds, directed):
+        """@param directed: whether another process passes its signals on, and ends this one by its input. A signal for
+        a group of processes reaches both, so there a second one means nothing"""
+        self.seconds, self.directed, self.deadline = seconds, directed, None
+        for each in signal.SIGTERM, signal.SIGINT:
+            signal.signal(each, self.hear)
+
+    def hear(self, number, frame):
+        if self.deadline is None:
+            self.deadline = time.monotonic() + self.seconds
+        elif not self.directed:
+            self.deadline = 0
+
+    def let_finish(self, processes):
+        """Returns when they have ended, or when it is time."""
+        for each in processes:
+            each.terminate()
+        told = time.monotonic() + 1
+        while time.monotonic() < self.deadline:
+            running = sum(each.poll() is None for each in processes)
+            if not running:
+                return
+            if time.monotonic() > told:
+                told = self.deadline
+                say("holdfast worker: %d processes finish their calls, for %g s at most; another signal ends them now"
+                    % (running, self.seconds))
+            time.sleep(0.02)
+
+
+def start(about):
+    """Starts a process that ends when this one does."""
+    started = subprocess.Popen([sys.executable, PROGRAM, STARTED], stdin=subprocess.PIPE)
+    try:
+        started.stdin.write(pickle.dumps(about))
+        started.stdin.flush()
+    except OSError:
+        pass  # it has ended already
+    return started
+
+
+def supervise(processes, stop=None):
+    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one."""
+    running = {}
+    while stop is None or stop.deadline is None:
+        for number, about in enumerate(processes):
+            ended = running.get(number)
+            if ended is None or ended.poll() is not None:
+                if ended is not None and ended.returncode == UNUSABLE:
+                    os._exit(UNUSABLE)
+                running[number] = start(about)
+        time.sleep(0.1)
+    for kind in "functions", "objects":  # functions may still use the objects
+        stop.let_finish([running[number] for number in running if processes[number][0] == kind])
+
+
+def allow_many_connections():
+    """Each call that runs has a connection; many systems allow only 1,024 files unless a process asks for more."""
+    try:
+        import resource
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    except (ImportError, ValueError, OSError):
+        pass  # not every system has this limit, or lets it be raised so far
+
+
+def end_with_input():
+    """Ends this process when its standard input does, which is when the process that has started it is gone."""
+    def wait():
+        while os.read(0, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
+            pass
+        os._exit(0)
+    threading.Thread(target=wait, daemon=True).start()
