@@ -13,6 +13,7 @@ from .paced import Ordered, Unordered
 from .protocol import Call, prefix_of
 from .times import in_seconds
 from .values import encoded
+from .workers.stops import refuse_stops
 
 MOST_SENT = 1_000  # tasks that are at the host at one time, if nobody says how many may run
 MOST_AHEAD = 1_000  # tasks of an imap whose results the program has not taken
@@ -119,6 +120,8 @@ class Pool(pool.ThreadPool):
 
     def _guarded_task_generation(self: Any, job: int, func: Any, iterable: Iterable[Any]) -> Any:
         tasks = super()._guarded_task_generation(job, func, iterable)  # type: ignore[misc]
+        if isinstance(self._cache.get(job), pool.IMapIterator):
+            refuse_stops(self._cache[job])
         # the items of an imap may depend on its results, so its tasks never wait for each other
         return self._gathered(tasks) if isinstance(self._cache.get(job), pool.MapResult) else tasks
 

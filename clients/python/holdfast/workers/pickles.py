@@ -6,6 +6,8 @@ import sys
 import types
 from multiprocessing import reduction
 
+from .stops import map_chunk, starmap_chunk
+
 PLAIN = {type(None), bool, int, float, str, bytes}  # what every kind of pickler writes in the same way
 
 
@@ -66,6 +68,8 @@ class Reader(pickle.Unpickler):
     """Raises Lacks for what cannot be imported. Another project may have a module of the same name."""
 
     def find_class(self, module: str, name: str):
+        if module == "multiprocessing.pool" and name in ("mapstar", "starmapstar"):
+            return map_chunk if name == "mapstar" else starmap_chunk
         try:
             return super().find_class(module, name)
         except AttributeError as error:

@@ -7,6 +7,7 @@ from multiprocessing import managers, pool
 
 from .links import WORKERS, Link
 from .pickles import dumps
+from .stops import refuse_stops
 from .tasks import Preparation
 
 MOST_GROUPED = 128  # tasks that all threads of a pool have sent in groups
@@ -113,6 +114,8 @@ class Pool(pool.ThreadPool):
 
     def _guarded_task_generation(self, job: int, function, iterable):
         tasks = super()._guarded_task_generation(job, function, iterable)
+        if isinstance(self._cache.get(job), pool.IMapIterator):
+            refuse_stops(self._cache[job])
         if self._group_size > 1 and isinstance(self._cache.get(job), pool.MapResult):
             return self._elsewhere.grouped(tasks, self._group_size, self._outqueue.put)
         return tasks

@@ -1,0 +1,48 @@
+"""Runs worker.py, as `holdfast worker` does."""
+import contextlib
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import threading
+from typing import Any, Iterator
+
+from .host import PACKAGES
+from .programs import LATEST_S
+
+
+class Attached:
+    """The command with its output. Its module is `shop`."""
+
+    def __init__(self, process: Any, directory: pathlib.Path) -> None:
+        self.process, self.directory = process, directory
+
+    def until(self, text: str) -> str:
+        """What it says, up to this text."""
+        said = ""
+        while not said.endswith(text):
+            letter = self.process.stdout.read(1)
+            assert letter, "it has ended before %r: %s" % (text, said)
+            said += letter
+        return said
+
+
+@contextlib.contextmanager
+def attached(host: Any, shop: str, *options: str) -> Iterator[Attached]:
+    """@param host: a private one"""
+    with tempfile.TemporaryDirectory() as directory:
+        pathlib.Path(directory, "shop.py").write_text(shop)
+        command = [sys.executable, os.path.join(PACKAGES, "holdfast", "worker.py"), "shop", "--at", host.python,
+                   "--grace", "1", *options]
+        environment = dict(os.environ, PYTHONPATH=PACKAGES, HOLDFAST_AUTHKEY=host.key.decode())
+        with subprocess.Popen(command, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, env=environment, text=True) as process:
+            limit = threading.Timer(LATEST_S, process.kill)
+            limit.start()
+            try:
+                yield Attached(process, pathlib.Path(directory))
+            finally:
+                limit.cancel()
+                process.terminate()
+                process.wait()
