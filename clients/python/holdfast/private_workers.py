@@ -58,7 +58,7 @@ class _Supervisor:
             self._lend(worker)
 
     def _lend(self, worker: Any) -> None:
-        """Has a substitute run while the worker asks for one. The worker cannot start it: it is a daemon."""
+        """Has a substitute run while the worker asks for one. The worker has threads, so it cannot fork safely."""
         with contextlib.suppress(EOFError, OSError):  # it has just ended
             while worker in self.asks and self.asks[worker].poll():
                 (self.lending.add if self.asks[worker].recv() else self.lending.discard)(worker)
@@ -114,6 +114,14 @@ def _leave_signals_to_program() -> None:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
+def _become_worker(worker: Any) -> None:
+    """Its code may start processes, as under `holdfast worker`."""
+    _leave_signals_to_program()
+    worker.handle_here(signal.SIGINT, lambda: None)  # those processes would inherit SIG_IGN
+    process.current_process().daemon = False
+    _end_with_parent()
+
+
 def _end_with_parent() -> None:
     parent = process.parent_process()
 
@@ -140,8 +148,7 @@ class _Substitute:
 
 def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
     worker: Any = importlib.import_module("holdfast.workers")  # which has no types
-    _leave_signals_to_program()
-    _end_with_parent()
+    _become_worker(worker)
     functions = worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {})
     functions.declines = False  # no worker will come that has more than this one
     worker.own_pools.clear()  # those of the parent, after a fork
@@ -153,8 +160,7 @@ def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
 
 def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
     worker: Any = importlib.import_module("holdfast.workers")
-    _leave_signals_to_program()
-    _end_with_parent()
+    _become_worker(worker)
     host = worker.Host(at, key)
     registry, classes = worker.of_registry(office if isinstance(office, dict) else office()._registry)
     objects = worker.Objects(host, "objects-%d" % os.getpid(), worker.with_pool(host, registry), classes, ())

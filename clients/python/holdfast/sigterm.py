@@ -2,6 +2,7 @@
 import contextlib
 import os
 import signal
+import threading
 import weakref
 from typing import Any, List, Protocol
 
@@ -15,6 +16,7 @@ class Loop(Protocol):
 
 _loops: List["weakref.ref[Loop]"] = []  # unlike a WeakSet, it can be copied while other threads change it
 _earlier: Any = signal.SIG_DFL
+_forking = threading.local()
 
 
 def stops(loop: Loop) -> None:
@@ -56,11 +58,22 @@ def _handle(number: int, frame: Any) -> None:
         signal.raise_signal(number)
 
 
+def _hold() -> None:
+    """Python would drop a signal that reaches the child before its handler is reset."""
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM] if _loops else [])
+
+
+def _release() -> None:
+    if hasattr(_forking, "mask"):  # not if the fork has begun before this module was imported
+        signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)
+
+
 def _in_child() -> None:
     """A process that a job forks must end at terminate()."""
     _loops.clear()
     _restore()
+    _release()
 
 
 if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_in_child)
+    os.register_at_fork(before=_hold, after_in_parent=_release, after_in_child=_in_child)

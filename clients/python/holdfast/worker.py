@@ -70,7 +70,7 @@ def start_actors(spec: str, name: str, host: Host, user):
 def run_as_user(actors, name: str) -> None:
     """Only the bridge has users, and only actors are served there."""
     stops = queue.SimpleQueue()
-    signal.signal(signal.SIGTERM, lambda number, frame: stops.put(None))
+    handle_here(signal.SIGTERM, lambda: stops.put(None))
     say("READY " + name, to=1)
     stops.get()
     actors.leave()
@@ -81,8 +81,8 @@ def run_as_user(actors, name: str) -> None:
 def started():
     """The main function of a process that supervise() has started."""
     about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
-    signal.signal(signal.SIGINT, lambda number, frame: None)  # Ctrl-C ends the parent, and that ends this process
-    end_with_input()
+    handle_here(signal.SIGINT, lambda: None)  # Ctrl-C ends the parent, and that ends this process
+    end_with_input(take_input())
     allow_many_connections()
     name = "%s-%d" % (title, os.getpid())
     sys.modules["__main__"] = Script("__main__")

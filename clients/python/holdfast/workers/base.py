@@ -10,6 +10,7 @@ import time
 from multiprocessing import AuthenticationError, managers, pool
 
 from .calls import Gone, Taker, raised
+from .forks import handle_here
 from .links import WORKERS, Link
 from .pickles import Lacks
 
@@ -87,7 +88,7 @@ class Worker:
 
     def leave_on_signal(self):
         """SIGTERM lets this process end as soon as it has answered the calls that it runs."""
-        signal.signal(signal.SIGTERM, lambda number, frame: self.leave())
+        handle_here(signal.SIGTERM, self.leave)
 
     def leave(self):
         self.leaving = True

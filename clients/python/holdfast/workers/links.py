@@ -4,6 +4,7 @@ import pickle
 import socket
 from multiprocessing import connection, managers, process
 
+from . import forks
 from .pickles import dumps, passed_on
 
 WORKERS = "workers"  # the name of the host's pool
@@ -50,6 +51,7 @@ class Link:
 
     def __init__(self, host):
         self.socket = socket.create_connection(host.address, GREETING_S)
+        forks.sockets.add(self.socket)
         self.input = self.socket.makefile("rb")
         try:
             self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

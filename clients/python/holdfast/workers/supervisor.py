@@ -83,10 +83,10 @@ def allow_many_connections():
         pass  # not every system has this limit, or lets it be raised so far
 
 
-def end_with_input():
+def end_with_input(descriptor=0):
     """Ends this process when its standard input does, which is when the process that has started it is gone."""
     def wait():
-        while os.read(0, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
+        while os.read(descriptor, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
             pass
         os._exit(0)
     threading.Thread(target=wait, daemon=True).start()
