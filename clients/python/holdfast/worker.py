@@ -51,7 +51,11 @@ else:
     from holdfast_worker import *
 
 
-def start_actors(spec: str, name: str, host: Host, user):
+def give_up(error: Exception) -> None:
+    os._exit(UNUSABLE)
+
+
+def start_actors(spec: str, name: str, host: Host, user, failed=give_up):
     """The worker for the actors of the module, when it is attached; None if there are none."""
     module, actors = spec.partition(":")[0], None
     try:
@@ -63,7 +67,7 @@ def start_actors(spec: str, name: str, host: Host, user):
             raise ValueError("with --user it runs only actors, and no class of %s extends holdfast.Actor" % module)
     except Exception as error:
         say("holdfast worker %s ends: %s: %s" % (name, type(error).__name__, error))
-        os._exit(UNUSABLE)
+        failed(error)
     return actors
 
 
@@ -78,6 +82,29 @@ def run_as_user(actors, name: str) -> None:
     os._exit(0)
 
 
+def run_for_development(about: tuple, name: str) -> None:
+    """What started() spreads over several processes."""
+    _, spec, _, at, authkey, _, user = about
+    take_terminal(int(sys.argv.pop()))
+    host, sources = Host(at, authkey), Sources()
+    try:
+        registry, classes, alone, functions = code_of(host, spec)
+    except Exception as error:
+        traceback.print_exc()
+        sources.await_fix(error)
+    sources.look()
+    show_logs()
+    actors = start_actors(spec, name, host, user, sources.await_fix)
+    if user:
+        sources.finish = actors.leave
+        run_as_user(actors, name)
+    worker = OneProcess(Objects(host, name, registry, classes, alone), functions)
+    worker.objects.actors, sources.finish = actors, worker.finish
+    threading.Thread(target=lend, args=(worker, lambda: start(("functions",) + about[1:])), daemon=True).start()
+    worker.leave_on_signal()
+    worker.run(lambda: say("READY " + name, to=1))
+
+
 def started():
     """The main function of a process that supervise() has started."""
     about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
@@ -86,6 +113,9 @@ def started():
     allow_many_connections()
     name = "%s-%d" % (title, os.getpid())
     sys.modules["__main__"] = Script("__main__")
+    if kind == "dev":
+        run_for_development(about, name)
+    skip_breakpoints()
     try:
         host = Host(at, authkey)
         registry, classes, alone, functions = code_of(host, spec) if spec else ({}, {}, (), {})
@@ -125,20 +155,24 @@ def main():
     parser.add_argument("--authkey-file", metavar="FILE",
                         help="the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey)")
     parser.add_argument("--name", help="as others see these workers (default: the code)")
-    parser.add_argument("--processes", metavar="N", type=int, default=os.cpu_count(),
+    parser.add_argument("--processes", metavar="N", type=int,
                         help="how many run functions, and how many have objects (default: one for each processor)")
     parser.add_argument("--grace", metavar="SECONDS", type=float, default=30,
                         help="how long calls may still run after SIGTERM or Ctrl-C (default: %(default)s)")
+    parser.add_argument("--dev", action="store_true", help="run everything in one process that has the terminal for "
+                        "breakpoint(), shows logs, and reloads when a source file changes")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end
         parser.exit(UNUSABLE, "holdfast worker: this is Python %d.%d; use 3.8 or later\n" % sys.version_info[:2])
+    if options.dev and (options.processes is not None or os.name != "posix"):
+        parser.error("--dev has one process, and needs Linux or macOS; leave out --processes, or --dev")
     try:
         authkey = key_of(options.authkey_file)
     except OSError as error:
         parser.error("--authkey-file: %s" % error)
     if options.end_with_input:
-        end_with_input()
+        (end_with_parent if options.dev else end_with_input)()
     path = [os.getcwd()] + sys.path[1:]
     module = options.code.split(":")[0].split(".")[0]
     if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
@@ -147,12 +181,13 @@ def main():
     at = options.at or ("127.0.0.1:7870" if options.user else "127.0.0.1:7871")
     about = (options.code, options.name or options.code, at, authkey, path, options.user)
     # what a manager class returns may be one object for all clients, so one process has it
-    objects = 1 if ":" in options.code else options.processes
-    supervise([("objects",) + about] * objects + [("functions",) + about] * (0 if options.user else options.processes),
+    count = os.cpu_count() if options.processes is None else options.processes
+    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if options.user else count)
+    supervise([(kind,) + about for kind in (["dev"] if options.dev else kinds)],
               Stop(options.grace, options.end_with_input))
 
 
 if __name__ == "__main__":
-    if sys.argv[1:] == [STARTED]:
+    if sys.argv[1:2] == [STARTED]:
         started()
     main()

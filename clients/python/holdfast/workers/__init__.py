@@ -5,6 +5,7 @@ import sys
 
 from .base import *
 from .calls import *
+from .dev import *
 from .forks import *
 from .functions import *
 from .keys import *

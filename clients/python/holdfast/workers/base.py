@@ -18,7 +18,7 @@ UNUSABLE = 2  # how a process ends that cannot be started like this
 LONGEST_PAUSE_S = 5  # between two attempts to reach the host
 
 
-def say(text, to=2):
+def say(text: str, to: int = 2) -> None:
     os.write(to, (text + "\n").encode())  # in one piece, because other processes write there, too
 
 
@@ -94,8 +94,8 @@ class Worker:
         self.leaving = True
         self._leave.put(None)  # all that is allowed here: a signal may interrupt the thread anywhere
 
-    def _end(self):
-        self._leave.get()
+    def finish(self) -> None:
+        """Takes no more calls, and waits for those that run."""
         if self.actors is not None:
             self.actors.leave()
         try:
@@ -103,6 +103,10 @@ class Worker:
                 link.ask(WORKERS, "leave", self.id, None)
         except Exception:
             pass  # it is not attached, so nobody waits for its answers
+
+    def _end(self):
+        self._leave.get()
+        self.finish()
         for stream in sys.stdout, sys.stderr:
             stream.flush()
         os._exit(0)

@@ -50,6 +50,10 @@ class Functions(Worker):
             say("holdfast worker %s ends, because nobody waits for the function that it runs" % self.name)
             os._exit(1)  # nothing else interrupts a function; another process begins
 
+    def make_room(self) -> None:
+        """For another process, as maxtasksperchild asks."""
+        self.leave()
+
     def work(self, taker):
         most = 1
         while True:

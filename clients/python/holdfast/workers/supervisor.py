@@ -10,7 +10,7 @@ import time
 
 from .base import UNUSABLE, say
 
-STARTED = "--started-by-worker"  # the only argument of a process whose parent sends it what it needs
+STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
 PROGRAM = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "worker.py")
 
 
@@ -49,7 +49,11 @@ class Stop:
 
 def start(about):
     """Starts a process that ends when this one does."""
-    started = subprocess.Popen([sys.executable, PROGRAM, STARTED], stdin=subprocess.PIPE)
+    terminal = [os.dup(0)] if about[0] == "dev" else []
+    started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
+                               pass_fds=terminal)
+    for each in terminal:
+        os.close(each)
     try:
         started.stdin.write(pickle.dumps(about))
         started.stdin.flush()
@@ -69,7 +73,7 @@ def supervise(processes, stop=None):
                     os._exit(UNUSABLE)
                 running[number] = start(about)
         time.sleep(0.1)
-    for kind in "functions", "objects":  # functions may still use the objects
+    for kind in "functions", "objects", "dev":  # functions may still use the objects
         stop.let_finish([running[number] for number in running if processes[number][0] == kind])
 
 

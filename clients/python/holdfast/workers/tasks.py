@@ -26,7 +26,7 @@ def counted(number, most, function, args, named):
     """Runs a task of a pool that has maxtasksperchild. After so many, another process takes the place of this one."""
     _counts[number] = _counts.get(number, 0) + 1
     if _counts[number] >= most:
-        Worker.here.leave()
+        Worker.here.make_room()
     return function(*args, **named)
 
 
