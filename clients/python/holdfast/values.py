@@ -37,6 +37,7 @@ _DATA: Dict[str, Tuple[str, ...]] = {
     "os": ("stat_result", "terminal_size"),
     "pathlib": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
     "pathlib._local": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
+    "pydantic_core._pydantic_core": ("MultiHostUrl", "TzInfo", "Url"),  # each datetime that it parses has a TzInfo
     "time": ("struct_time",),
     "types": ("SimpleNamespace",),
     "urllib.parse": ("DefragResult", "ParseResult", "SplitResult"),

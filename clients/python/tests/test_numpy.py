@@ -8,6 +8,7 @@ from typing import Any, List
 import holdfast
 from holdfast.values import Opener
 
+from .holders import HolderCase
 from .host import HOST, KEY
 
 if importlib.util.find_spec("numpy"):
@@ -69,3 +70,18 @@ class NumpyTest(unittest.TestCase):
                 Written(make, arguments, (1, (1 << 40,), np.dtype("f8"), False, b"")), np.load)):
             with self.subTest(number), self.assertRaises(pickle.UnpicklingError):
                 opened(value)
+
+
+@unittest.skipUnless(importlib.util.find_spec("numpy"), "numpy is not installed")
+class InActorsTest(HolderCase):
+    def test_numbers_become_what_the_annotation_says(self) -> None:
+        self.assert_kept((List[np.float32], [np.float32(0.1)]), (np.uint8, np.uint8(7)))
+        self.assert_read(List[Any], [np.mean([1, 2]), np.int64(3), np.bool_(True)], [1.5, 3, True])
+        self.assert_refused(Any, np.timedelta64(3, "ns"), "timedelta64")
+        self.assert_refused(Any, np.zeros(2), "register_conversion")
+
+    def test_a_result_has_the_numbers_of_other_languages(self) -> None:
+        class Gauge(holdfast.Actor, type="gauge"):
+            def means(self) -> List[float]:
+                return [np.mean([1, 2])]
+        self.assert_same([1.5], holdfast.ActorKit(Gauge, 1).actor.means())

@@ -14,7 +14,7 @@ from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import Method, method_of, through_proxy
 from .sends import by_signature, call_of
-from .values import fill, from_state
+from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
 
 A = TypeVar("A", bound="Actor")
 P = TypeVar("P", bound=Proxy)
@@ -46,6 +46,7 @@ class Effects:
         self.ask, self.sent = ask, sent
         self.wait: Callable[[Callable[[], Any]], Any] = lambda get: get()  # an async method gets an awaitable
         self.deleted = self.has_ended = False
+        self.blank: Dict[str, Any] = {}  # the state that delete() has left
         self.messages: List[Tuple[Message, bool]] = []  # and whether the target is an actor
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
         self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
@@ -152,6 +153,8 @@ class Actor:
         with self._running() as effects:
             effects.deleted, effects.due, effects.reminders = True, {}, {}
             fill(self, {}, from_state)
+            effects.blank = {name: Writer().write(getattr(self, name), hint)
+                             for name, hint in attributes(type(self)).items()}
 
     @overload
     def send(self, target: Type[A], key: Key) -> A: ...

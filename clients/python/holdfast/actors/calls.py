@@ -46,9 +46,10 @@ class Method:
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
         where they can, and `received` does not depend on the names of their classes."""
-        if not self._converts or not as_user and _can_be_pickled((args, named)):
+        if not self._converts:
             return args, named
-        return self._each(args, named, to_call)
+        can_be_pickled = not as_user and _can_be_pickled((args, named))
+        return self._each(args, named, functools.partial(to_call, can_be_pickled=can_be_pickled))
 
     def received(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments as the method takes them. @raises Mismatch: only here"""
@@ -70,9 +71,9 @@ class Method:
 
     def result_sent(self, result: Any, data_only: bool) -> Any:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
-        if type(result) in PLAIN or not converts(self._result) or not data_only and _can_be_pickled(result):
+        if type(result) in PLAIN or not data_only and not converts(self._result):
             return result
-        return to_call(result, self._result)
+        return to_call(result, self._result, not data_only and _can_be_pickled(result))
 
     def result_of(self, data: Any) -> Any:
         """The call has taken effect. So a result that does not fit this version of the class stays data."""

@@ -2,6 +2,7 @@
 
 Only holders of the shared key can send an instance. Without `instances=True` nothing is imported and no constructor
 runs, and only the classes that the actor's own code names are opened."""
+import contextlib
 import copyreg
 import dataclasses
 import enum
@@ -38,9 +39,11 @@ class StandIn:
         return "<%s %r>" % (self.origin, self.args if self.state is None else self.state)
 
     def as_data(self, kind: Any) -> Any:
-        """The value of an enum, or the fields of a dataclass."""
+        """The value of an enum, or the fields of a dataclass or a named tuple."""
         if isinstance(kind, enum.EnumMeta) and len(self.args) == 1:
             return self.args[0]
+        if hasattr(kind, "_fields") and self.args:
+            return self.args
         if not dataclasses.is_dataclass(kind) or self.args:
             return self
         if type(self.state) is list and len(self.state) == len(dataclasses.fields(kind)):  # frozen, and with slots
@@ -131,7 +134,7 @@ def _known(actors: Tuple[Any, ...]) -> Dict[Any, Any]:
             for hint in hints_of(method).values():
                 _collect(hint, found)
     known: Dict[Any, Any] = {}
-    for each in found:
+    for each in (each for each in found if isinstance(each, type)):
         if any("__call__" in vars(base) or "__del__" in vars(base) for base in each.__mro__):
             continue  # a pickle could run these with arguments and attributes of its choice
         if issubclass(each, (enum.Enum, Exception)) or (each.__reduce__ is object.__reduce__
@@ -147,14 +150,19 @@ def _modules(actor: Any) -> Iterator[Dict[str, Any]]:
 
 
 def _collect(hint: Any, found: Set[Any]) -> None:
-    for each in (*typing.get_args(hint), *filter(None, [typing.get_origin(hint)])):
+    for each in (*typing.get_args(hint), *filter(None, [typing.get_origin(hint), getattr(hint, "__supertype__", 0)])):
         _collect(each, found)
+    if type(hint).__name__ == "TypeAliasType" and hint not in found:
+        found.add(hint)
+        with contextlib.suppress(NameError):
+            _collect(hint.__value__, found)
     if (not isinstance(hint, type) or typing.get_origin(hint) or hint in found or hint.__module__ == "builtins"
             or hasattr(hint, "use_factory") or issubclass(hint, type)):
         return
     found.add(hint)
     try:
-        parts = list(typing.get_type_hints(hint).values())
+        parts = ([each.annotation for each in hint.model_fields.values()] if hasattr(hint, "model_fields")  # pydantic
+                 else list(typing.get_type_hints(hint).values()))
     except Exception:
         parts = []
     for each in parts + (hint.__subclasses__() if dataclasses.is_dataclass(hint) else []):

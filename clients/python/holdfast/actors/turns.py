@@ -2,14 +2,14 @@
 import inspect
 import marshal
 import weakref
-from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Type
+from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Set, Type
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge, error_of
 from . import Actor, Effects, Message, Take, split
 from .calls import Method, Mismatch, method_of
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
-from .values import Writer, attributes, fill, from_state
+from .values import Writer, attributes, cached, fill, from_state
 
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
 # No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
@@ -107,7 +107,9 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
                     "it as self.remind(name, when).method()" % (name, min(effects.unset)))
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
-    state = _changed(kind, values, _initial(kind) if effects.deleted else before)
+    if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
+        before = {}  # the call has seen such a default, so the next one must get the same
+    state = _changed(kind, values, effects.blank if effects.deleted else before)
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages):
         return Outcome(result, None, [])
@@ -145,6 +147,13 @@ def state_of(actor: Actor) -> Dict[str, Any]:
 
 def _initial(kind: Type[Actor]) -> Dict[str, Any]:
     return _state(kind, _values(fill(object.__new__(kind), {}, from_state)))
+
+
+@cached
+def _made_anew(kind: Type[Actor]) -> Set[str]:
+    """The attributes whose default differs each time, such as that of field(default_factory=uuid4)."""
+    one, other = _initial(kind), _initial(kind)
+    return {name for name in one if _exact(one[name]) != _exact(other[name])}
 
 
 def _values(actor: Actor) -> Dict[str, Any]:

@@ -1,27 +1,33 @@
 """Converts between the values of a program and plain data, which every client can read and which names no code.
 
-Annotations say what the data becomes again. To convert another class, add it to `_form_of`: states, arguments and
-results all go through it."""
+Annotations say what the data becomes again. States, arguments and results all go through `_form_of`."""
+import collections.abc
 import copy
 import dataclasses
 import datetime
 import decimal
 import enum
 import functools
+import sys
 import types
 import typing
 import uuid
-from typing import Any, Callable, Dict, NamedTuple, Optional, Tuple, TypeVar
+from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
+from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, mismatch, plain_number
+from .forms import registered, registered_form
+from .models import model_form
 from .pickles import StandIn
 
 T = TypeVar("T")
 DEEPEST = 30
-PLAIN = frozenset((type(None), bool, int, float, str, bytes))
 COLLECTIONS = (list, tuple, set, frozenset)
 _UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
 _MICROSECOND = datetime.timedelta(microseconds=1)
-Convert = Callable[[Any, Any], Any]  # takes a part of a value, and the annotation of that part
+_QUALIFIERS = ("Final", "Required", "NotRequired", "ReadOnly")
+_SETS: Dict[Any, Any] = {set: set, frozenset: frozenset, collections.abc.Set: set, collections.abc.MutableSet: set}
+_DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
+TAG = "__type__"  # says which member of a union a value is
 
 
 def cached(function: Callable[[Any], T]) -> Callable[[Any], T]:
@@ -29,17 +35,26 @@ def cached(function: Callable[[Any], T]) -> Callable[[Any], T]:
     return functools.lru_cache(maxsize=None)(function)
 
 
-class Form(NamedTuple):
-    """How the instances of one class are converted. `is_shared` says that the host and Java know the class itself, so
-    that calls need no conversion."""
+def register_conversion(kind: Type[T], to_data: Callable[[T], Any], from_data: Callable[[Any], T]) -> None:
+    """Lets actors have this class in states, arguments and results whose annotations name it. `to_data` returns plain
+    data. Call it where the class is defined or imported, so that workers and callers both do."""
+    if not isinstance(kind, type) or kind in (*PLAIN, *COLLECTIONS, dict, object) or not (
+            callable(to_data) and callable(from_data)):
+        raise TypeError("register_conversion takes a class that is not plain data, and two functions; not %r"
+                        % ((kind, to_data, from_data),))
+    registered[kind] = registered_form(kind, to_data, from_data)
+    for each in _meaning, converts:
+        each.cache_clear()  # type: ignore[union-attr]
 
-    kind: Any
-    write: Callable[[Any, Convert], Any]
-    read: Callable[[Any, Convert], Any]
-    is_shared: bool = False
 
-
-def _form_of(hint: Any) -> Optional[Form]:
+def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
+    """@param hint: without its parameters, which are `inner`"""
+    if hint in registered:
+        return registered[hint]
+    if type(hint).__name__ == "TypeAliasType":  # which may contain itself, so it is resolved only for a value
+        def hand_on(value: Any, convert: Convert) -> Any:
+            return convert(value, _aliased(hint))
+        return Form(None, hand_on, hand_on, load=hand_on)
     if hint is decimal.Decimal or hint is uuid.UUID:
         return Form(hint, lambda value, _: str(value), lambda data, _: hint(str(data)), True)
     if hint in (datetime.datetime, datetime.date, datetime.time):  # before Python 3.11, fromisoformat() knows no Z
@@ -51,17 +66,55 @@ def _form_of(hint: Any) -> Optional[Form]:
         return Form(hint, _value_of, lambda data, _: _member(hint, data))
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
         return Form(hint, _fields_of, lambda data, read: fill(object.__new__(hint), data, read))
-    return None
+    if not isinstance(hint, type):
+        return None
+    return model_form(hint) or library_form(hint, inner, lambda: all(map(_is_shared, inner)))
+
+
+def _aliased(alias: Any) -> Any:
+    try:
+        return alias.__value__
+    except NameError:  # only a type checker knows it
+        return Any
+
+
+def _is_shared(hint: Any) -> bool:
+    form, outer, inner = _meaning(hint)
+    return not converts(hint) or (all(map(_is_shared, inner)) if form is None else form.is_shared)
+
+
+def _bound(form: Form, arguments: Dict[Any, Any]) -> Form:
+    """For a generic class, whose annotations have variables."""
+    def filled(hint: Any) -> Any:
+        variables = typing.get_origin(hint) and getattr(hint, "__parameters__", ())
+        return hint[tuple(arguments.get(each, each) for each in variables)] if variables else arguments.get(hint, hint)
+
+    def bound(step: Any) -> Any:
+        return step and (lambda value, convert: step(value, lambda part, hint: convert(part, filled(hint))))
+    return form._replace(write=bound(form.write), read=bound(form.read), load=bound(form.load))
 
 
 @cached
 def _meaning(hint: Any) -> Tuple[Optional[Form], Any, Tuple[Any, ...]]:
     """The form, if the class needs a conversion; the class without its parameters; and the annotations of the items."""
     inner = tuple(each for each in typing.get_args(hint) if each is not Ellipsis)
-    if typing.get_origin(hint) in _UNIONS:
+    outer = typing.get_origin(hint) or hint
+    if hasattr(outer, "__supertype__"):  # a NewType
+        return _meaning(outer.__supertype__)
+    if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in _QUALIFIERS):
+        return _meaning(inner[0])
+    if outer is typing.Literal and len(set(map(type, inner))) == 1 and isinstance(inner[0], enum.Enum):
+        return _meaning(type(inner[0]))
+    if outer in _UNIONS:
         others = [each for each in inner if each is not type(None)]
-        return _meaning(others[0] if len(others) == 1 else Any)
-    return None if inner else _form_of(hint), typing.get_origin(hint) or hint, inner or (Any,)
+        if len(others) == 1 or not any(map(converts, others)):
+            return _meaning(others[0] if len(others) == 1 else Any)
+        union = _Union(others)
+        return Form(None, union.write, union.read, load=union.load), outer, (Any,)
+    form, variables = _form_of(outer, inner or (Any,)), getattr(outer, "__parameters__", ())
+    if form is not None and inner and variables and outer not in registered:
+        form = _bound(form, dict(zip(variables, inner)))
+    return form, outer, inner or (Any,)
 
 
 @cached
@@ -87,26 +140,150 @@ class Writer:
 
     def __init__(self, is_call: bool = False) -> None:
         self._is_call, self._depth = is_call, 0
+        self.has_registered = False  # whether it has written an instance of such a class
 
     def write(self, value: Any, hint: Any) -> Any:
         """@raises TypeError: if the data would not become the same value again"""
-        form, _, inner = _meaning(hint)
+        form, outer, inner = _meaning(hint)
         if self._depth > DEEPEST:
             raise TypeError("it contains itself, or is nested more than %d deep; flatten it" % DEEPEST)
         if value is None or form is None and type(value) in PLAIN:
             return value
         if self._is_call and (not converts(hint) or form is not None and form.is_shared):
-            return value
-        if form is None and type(value) is not dict and type(value) not in COLLECTIONS:
-            raise TypeError("it has a %s; use plain data, or a dataclass, enum, Decimal, UUID, date or time that the "
-                            "annotation names" % type(value).__name__)
-        if form is not None and value.__class__ != form.kind:
-            raise TypeError("it has a %s where its annotation says %s; convert it"
-                            % (type(value).__name__, form.kind.__name__))
+            return value if hint is Any or form is not None or "numpy" not in sys.modules else _without_numpy(value)
+        if form is not None and form.kind is None:
+            return form.write(value, self.write)
         self._depth += 1
-        data = _each(value, inner, self.write) if form is None else form.write(value, self.write)
-        self._depth -= 1
+        try:
+            if form is None:
+                return self._plain(value, outer, inner)
+            if form.is_lenient and _is_data(value):
+                return _readable(self._plain(value, outer, inner), hint, outer)
+            if not (isinstance(value, form.kind) if form.is_lenient else value.__class__ == form.kind):
+                raise mismatch(value, form.kind)
+            self.has_registered = self.has_registered or form.kind in registered
+            data = form.write(value, self.write)
+        finally:
+            self._depth -= 1
+        if data is None:
+            raise TypeError("its %s would come back as None; convert it to other data" % form.kind.__name__)
         return data
+
+    def _plain(self, value: Any, outer: Any, inner: Tuple[Any, ...]) -> Any:
+        if not _is_data(value := plain_number(value)):
+            raise TypeError("it has a %s; use plain data, or name the class in the annotation. For a class that is no "
+                            "dataclass, enum or model, see holdfast.register_conversion" % type(value).__name__)
+        data = value if type(value) in PLAIN else _each(value, inner, self.write)
+        if type(data) is not type(value) and outer not in (_DICTS if type(value) is dict else _SETS):
+            raise TypeError("it has a %s where its annotation says another collection; convert it"
+                            % type(value).__name__)
+        return data
+
+
+def _is_data(value: Any) -> bool:
+    """Whatever its items are."""
+    return type(value) in PLAIN or type(value) is dict or type(value) in COLLECTIONS
+
+
+def _readable(data: Any, hint: Any, kind: Any) -> Any:
+    """Plain data in place of an instance. It must not keep its state from being loaded."""
+    try:
+        from_state(data, hint)
+        return data
+    except Exception as error:  # whatever the class does
+        raise TypeError("it has a %s that is no %s (%s); convert it"
+                        % (type(data).__name__, getattr(kind, "__name__", kind), error)) from None
+
+
+def _without_numpy(value: Any, depth: int = 0) -> Any:
+    """Other languages cannot read its numbers."""
+    if depth > DEEPEST:
+        raise TypeError("it contains itself, or is nested more than %d deep" % DEEPEST)
+    if type(value) in PLAIN or not _is_data(value):
+        return plain_number(value)
+    return _each(value, (Any,), lambda item, _: _without_numpy(item, depth + 1))
+
+
+class _Union:
+    """Of several classes, of which some need a conversion. Plain data stays as it is. Any other value gets the name of
+    its class, because two may have the same fields."""
+
+    def __init__(self, members: List[Any]) -> None:
+        self._members = [(getattr(_meaning(each)[1], "__name__", ""), each) for each in members]
+        self._names = " | ".join(name for name, _ in self._members)
+
+    def write(self, value: Any, write: Convert) -> Any:
+        try:
+            plain = Writer().write(value, Any)
+        except TypeError as error:
+            return self._tagged(value, write, error)
+        if _is_tagged(plain):
+            raise TypeError("it has a dict with the keys '%s' and 'value', which a union uses; rename one" % TAG)
+        self.load(plain, from_state)
+        return write(plain, Any)
+
+    def _tagged(self, value: Any, write: Convert, error: TypeError) -> Any:
+        for name, member in self._members:
+            if _is_of(value, member):
+                try:
+                    data = write(value, member)
+                except TypeError as its_error:
+                    error = its_error
+                    continue
+                self._named(name)
+                return data if data is value else {TAG: name, "value": data}
+        raise error
+
+    def _named(self, name: str) -> Any:
+        found = [member for its_name, member in self._members if its_name == name]
+        if len(found) != 1:
+            raise TypeError("%s needs exactly one member with the name %r; change the annotation" % (self._names, name))
+        return found[0]
+
+    def load(self, data: Any, read: Convert) -> Any:
+        return self.read(data, read, is_stored=True)
+
+    def read(self, data: Any, read: Convert, is_stored: bool = False) -> Any:
+        """Other languages may leave out the name, and so has a state from before its annotation became a union."""
+        if _is_tagged(data):
+            return read(data["value"], self._named(data[TAG]))
+        if not _is_data(data) and not isinstance(data, StandIn):
+            return read(data, next((each for _, each in self._members if _meaning(each)[1] is type(data)), Any))
+        if any(not converts(each) and _is_of(data, each) for _, each in self._members):
+            return read(data, Any)
+        fits = {name: value for name, member in self._members for value in _attempt(data, member, read)}
+        if any(type(value) is type(data) and value == data for value in fits.values()):
+            return read(data, Any)
+        if len(fits) == 1:
+            return fits.popitem()[1]
+        if not fits and (is_stored or type(data) is not dict):
+            return read(data, Any)
+        raise TypeError('the %s fits %s of %s; write it as {"%s": NAME, "value": …}'
+                        % (type(data).__name__, "several" if fits else "none", self._names, TAG))
+
+
+def _is_tagged(data: Any) -> bool:
+    return type(data) is dict and data.keys() == {TAG, "value"}
+
+
+def _is_of(value: Any, member: Any) -> bool:
+    """Whether the value may be of this member of a union, whatever its items are."""
+    form, kind, inner = _meaning(member)
+    if kind is typing.Literal:
+        return type(value) in PLAIN and value in inner
+    if kind is Any or form is not None and form.kind is None or kind is float and type(value) is int:
+        return True
+    return isinstance(kind, type) and (kind in type(value).__mro__ or kind.__module__ == "collections.abc"
+                                       and isinstance(value, kind))
+
+
+def _attempt(data: Any, member: Any, read: Convert) -> List[Any]:
+    """The value, if the data fits this member of a union."""
+    try:
+        value = read(data, member)
+    except Exception:  # whatever the class does
+        return []
+    return [value] if _is_of(value, member) else []
 
 
 def is_mutable(value: Any) -> bool:
@@ -120,18 +297,26 @@ def is_mutable(value: Any) -> bool:
 
 def from_state(data: Any, hint: Any) -> Any:
     """The value of stored data. It shares no collection with the data."""
-    form, _, inner = _meaning(hint)
+    form, outer, inner = _meaning(hint)
     if form is None or data is None:
-        return _each(data, inner, from_state) if type(data) is dict or type(data) in COLLECTIONS else data
-    return copy.deepcopy(data) if type(data) is form.kind else form.read(data, from_state)  # upgrade() may make it
+        return data if type(data) in PLAIN or not _is_data(data) else _items(data, outer, inner, from_state)
+    if not _is_data(data) and form.kind is not None and isinstance(data, form.kind):  # upgrade() may make it
+        return copy.deepcopy(data)
+    return (form.load or form.read)(data, from_state)
 
 
-def to_call(value: Any, hint: Any) -> Any:
-    """The data of an argument or result. What would not come back the same stays an instance, and is pickled."""
+def to_call(value: Any, hint: Any, can_be_pickled: bool = False) -> Any:
+    """The data of an argument or result. What would not come back the same stays an instance, and is pickled.
+
+    @param can_be_pickled: then it stays, unless a class in it is registered, whose pickle the other side may refuse"""
+    if can_be_pickled and not registered:
+        return value
+    writer = Writer(is_call=True)
     try:
-        return Writer(is_call=True).write(value, hint) if converts(hint) else value
+        data = writer.write(value, hint)
     except (TypeError, NameError, AttributeError):
         return value
+    return value if can_be_pickled and not writer.has_registered else data
 
 
 def from_call(data: Any, hint: Any) -> Any:
@@ -139,15 +324,17 @@ def from_call(data: Any, hint: Any) -> Any:
     if data is None or not converts(hint):
         return data
     form, outer, inner = _meaning(hint)
+    if form is not None and form.load is not None:
+        return form.read(data, from_call)
     if form is not None and isinstance(data, StandIn):
         data = data.as_data(form.kind)
-    if type(data) not in PLAIN and type(data) is not dict and type(data) not in COLLECTIONS:
+    if not _is_data(data):
         return _completed(data) if form is not None and dataclasses.is_dataclass(data) else data
     if form is not None:
         return form.read(data, from_call)
     if type(data) is list and outer in COLLECTIONS:  # JSON has only lists
         return outer(_each(tuple(data) if outer is tuple else data, inner, from_call))
-    return data if type(data) in PLAIN else _each(data, inner, from_call)
+    return data if type(data) in PLAIN else _items(data, outer, inner, from_call)
 
 
 def fill(target: Any, data: Dict[str, Any], read: Convert) -> Any:
@@ -165,10 +352,13 @@ def fill(target: Any, data: Dict[str, Any], read: Convert) -> Any:
 
 
 def _default(kind: Any, name: str) -> Any:
-    field = getattr(kind, "__dataclass_fields__", {}).get(name)
-    if field is not None and field.default_factory is not dataclasses.MISSING:
-        return field.default_factory()
-    default = getattr(kind, name, dataclasses.MISSING) if field is None else field.default
+    default: Any = getattr(kind, "__dataclass_fields__", {}).get(name) or getattr(kind, name, dataclasses.MISSING)
+    if isinstance(default, dataclasses.Field):
+        if default.default_factory is not dataclasses.MISSING:
+            return default.default_factory()
+        default = default.default
+    if type(default).__module__ == "pydantic.fields":
+        default = dataclasses.MISSING if default.is_required() else default.get_default(call_default_factory=True)
     if default is dataclasses.MISSING:
         raise TypeError("the attribute '%s' of %s has no default; give it one" % (name, kind.__name__))
     return default if type(default) in PLAIN else _unshared(copy.deepcopy(default))
@@ -238,7 +428,27 @@ def _member(kind: Any, data: Any) -> Any:
 
 
 def _each(value: Any, inner: Tuple[Any, ...], convert: Convert) -> Any:
+    """A set whose items cannot be hashed any more becomes a list, and such a dict a list of pairs."""
     if type(value) is dict:
-        return {convert(key, inner[0]): convert(item, inner[-1]) for key, item in value.items()}
-    last = len(inner) - 1 if type(value) is tuple else 0
-    return type(value)([convert(item, inner[min(at, last)]) for at, item in enumerate(value)])
+        items: List[Any] = [[convert(key, inner[0]), convert(item, inner[-1])] for key, item in value.items()]
+    else:
+        last = len(inner) - 1 if type(value) is tuple else 0
+        items = [convert(item, inner[min(at, last)]) for at, item in enumerate(value)]
+    return _collected(type(value), items)
+
+
+def _collected(kind: Any, items: List[Any]) -> Any:
+    try:
+        return kind(items)
+    except TypeError:
+        return items
+
+
+def _items(data: Any, outer: Any, inner: Tuple[Any, ...], read: Convert) -> Any:
+    """Reads a collection, also one that has become a list."""
+    if type(data) is list and (outer in _SETS or outer in _DICTS) and converts(inner[0]) and (
+            type(_collected(set, data)) is list):
+        if outer in _SETS:
+            return _collected(_SETS[outer], _each(data, inner, read))
+        return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
+    return _each(data, inner, read)

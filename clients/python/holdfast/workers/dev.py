@@ -19,7 +19,7 @@ class OneProcess(Functions):
     """Shares its process with the objects and perhaps a debugger, so nothing that concerns a function ends it."""
 
     def __init__(self, objects: Any, functions: Dict[str, Any]) -> None:
-        super().__init__(objects.host, objects.name, functions)
+        super().__init__(objects.host, objects.name, functions)  # type: ignore[no-untyped-call]
         self.objects = objects
 
     def run(self, attached: Callable[[], None]) -> None:

@@ -86,7 +86,7 @@ class PythonClientIT extends ContractHost {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"gevent", "numpy"})
+  @ValueSource(strings = {"gevent", "numpy", "pydantic"})
   void itWorksWith(String name) throws IOException {
     PythonPackage other = PythonPackage.install(name);
     Map<String, String> environment = new HashMap<>(environment(0));

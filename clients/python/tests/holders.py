@@ -1,0 +1,84 @@
+"""Sends a value of one annotation on every way that an actor has."""
+import secrets
+import types
+import unittest
+from typing import Any
+
+import holdfast
+
+from .host import HOST, KEY
+
+
+def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -> Any:
+    """A class of actors with the attribute `value`."""
+    def keep(self: Any, value: hint) -> None:
+        self.value = value
+
+    def kept(self: Any) -> hint:
+        return self.value
+
+    def store(self: Any) -> None:
+        self.value = stored
+
+    def pass_on(self: Any, done: str) -> None:
+        self.send(type(self), "second").wait(self.value, done)
+
+    def wait(self: Any, value: hint, done: str) -> None:
+        self.remind("now", 0).end(value, done)
+
+    def end(self: Any, value: hint, done: str) -> None:
+        self.value = value
+        self.send(done).set()
+
+    members = {"__annotations__": {"value": hint}, "__module__": __name__, "value": default,
+               **{each.__name__: each for each in (keep, kept, store, pass_on, wait, end)}}
+    return types.new_class("Holder", (holdfast.Actor,), {"type": name or "holder_" + secrets.token_hex(8)},
+                           lambda own: own.update(members))
+
+
+class HolderCase(unittest.TestCase):
+    def setUp(self) -> None:
+        self.addCleanup(holdfast.actor_names.defined.update, dict(holdfast.actor_names.defined))
+        self.addCleanup(holdfast.actor_names.defined.clear)  # or later private hosts would run them
+
+    def assert_same(self, wanted: Any, got: Any) -> None:
+        self.assertEqual((wanted, type(wanted)), (got, type(got)))
+        if not isinstance(wanted, (set, frozenset)):
+            self.assertEqual(repr(wanted), repr(got))
+
+    def assert_kept(self, *cases: Any) -> None:
+        """In the kit, and with a manager that opens no instances. @param cases: an annotation and its values"""
+        kinds = [holder(hint) for hint, *_ in cases]
+        m = holdfast.Manager(HOST, KEY)
+        self.addCleanup(m.shutdown)
+        m.run_actors(*kinds)
+        for kind, (hint, *values) in zip(kinds, cases):
+            for value in values:
+                with self.subTest(hint=hint, value=value):
+                    kit, name = holdfast.ActorKit(kind, "first"), "done-" + secrets.token_hex(8)
+                    kit.actor.keep(value)
+                    kit.actor.pass_on(name)
+                    self.assert_same(value, kit.advance(0).other(kind, "second").kept())
+                    done = m.named(name, ttl=60).Event()
+                    m.actor(kind, "first").keep(value)
+                    m.actor(kind, "first").pass_on(name)
+                    self.assertTrue(done.wait(30))
+                    self.assert_same(value, m.actor(kind, "second").kept())
+
+    def assert_read(self, hint: Any, data: Any, value: Any) -> None:
+        """As another language sends it."""
+        kit = holdfast.ActorKit(holder(hint), 1)
+        kit.actor.keep(data)
+        self.assert_same(value, kit.state.value)
+
+    def assert_refused(self, hint: Any, value: Any, why: str) -> str:
+        with self.assertRaisesRegex(TypeError, "'value' of Holder cannot be stored: .*" + why) as caught:
+            holdfast.ActorKit(holder(hint, stored=value), 1).actor.store()
+        return str(caught.exception)
+
+    def after_change(self, before: Any, value: Any, after: Any) -> Any:
+        """The stored value, when the attribute has got another annotation."""
+        kit = holdfast.ActorKit(holder(before, name="changed", stored=value), 1)
+        kit.actor.store()
+        kit.restart(holder(after, name="changed")).actor.kept()
+        return kit.state.value

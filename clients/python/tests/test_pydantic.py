@@ -1,0 +1,83 @@
+"""Models of pydantic in actors."""
+import importlib.util
+import pickle
+import sys
+import unittest
+import uuid
+from datetime import datetime
+from decimal import Decimal
+from typing import Generic, Literal, TypeVar, Union
+from unittest import mock
+
+import holdfast
+from holdfast.actors.pickles import opened
+from holdfast.actors.values import from_call
+from holdfast.values import Opener
+
+from .holders import HolderCase, holder
+
+HAS_PYDANTIC = importlib.util.find_spec("pydantic")
+T = TypeVar("T")
+if HAS_PYDANTIC:
+    from pydantic import BaseModel, Field, HttpUrl, RootModel, SecretStr, create_model
+
+    class Line(BaseModel, frozen=True, strict=True):
+        sku: str = Field(alias="SKU")
+        price: Decimal = Field(Decimal(1), gt=0)
+
+    class Order(BaseModel):
+        kind: Literal["order"] = "order"
+        id: uuid.UUID = Field(default_factory=uuid.uuid4)
+        at: datetime
+        shop: HttpUrl
+        lines: list[Line] = []
+
+    class Page(BaseModel, Generic[T]):
+        items: list[T]
+
+    class Names(RootModel[list[str]]):
+        pass
+
+    class Login(BaseModel):
+        password: SecretStr
+
+    LinePage = Page[Line]
+    LINE = Line(SKU="tea", price=Decimal("1.10"))
+    ORDER = Order(at="2026-01-01T00:00:00+01:00", shop="https://shop.example/", lines=[LINE])
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class PydanticTest(HolderCase):
+    def test_models_come_back_the_same(self) -> None:
+        self.assert_kept((Order, ORDER), (set[Line], {LINE}), (dict[str, Union[Order, Line]], {"a": ORDER, "b": LINE}),
+                         (LinePage, LinePage(items=[LINE])), (Names, Names(["a"])), (HttpUrl, ORDER.shop))
+
+    def test_data_is_validated(self) -> None:
+        self.assert_read(Line, {"SKU": "tea", "price": "1.10"}, LINE)
+        self.assert_read(Union[Order, Line], {"SKU": "tea", "price": Decimal("1.10")}, LINE)
+        with self.assertRaisesRegex(TypeError, "cannot take .* price: Input should be greater than 0") as caught:
+            self.assert_read(Line, {"SKU": "tea", "price": -4711}, None)
+        self.assertNotIn("4711", str(caught.exception))
+
+    def test_what_its_json_would_lose_is_refused(self) -> None:
+        self.assertNotIn("sesame", self.assert_refused(Login, Login(password="sesame"), "a secret"))
+        self.assert_refused(Line, LINE.model_copy(update={"price": Decimal(-1)}), "greater than 0")
+        self.assert_refused(Line, create_model("Gift", __base__=Line, wish=(str, ""))(SKU="tea"), "a subclass")
+
+    def test_a_model_may_gain_fields_but_loses_none(self) -> None:
+        more = create_model("Line", __base__=Line, count=(int, 1))
+        self.assertEqual(1, self.after_change(Line, LINE, more).count)
+        self.assertRaisesRegex(holdfast.Unavailable, "lose the attribute 'count'", self.after_change, Page[more],
+                               Page[more](items=[more(SKU="tea")]), LinePage)
+
+    def test_a_waiting_message_fits_the_next_version(self) -> None:
+        data = pickle.dumps(LinePage(items=[LINE]))
+        renamed = create_model("Sheet", items=(list[create_model("Item", sku=(str, ...))], ...))
+        unknown = opened(lambda find: Opener(repr, False).loads(data, find), (), False)
+        self.assertEqual("tea", from_call(unknown, renamed).items[0].sku)
+        data, more = pickle.dumps(LINE), create_model("Line", __base__=Line, count=(int, 1))
+        with mock.patch.object(sys.modules[__name__], "Line", more):
+            self.assertEqual(more(SKU="tea", price=LINE.price), from_call(pickle.loads(data), more))
+
+    def test_a_default_may_be_its_field(self) -> None:
+        self.assertEqual([], holdfast.ActorKit(holder(list[Line], Field(default_factory=list)), 1).actor.kept())
