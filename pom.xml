@@ -302,6 +302,7 @@
         <targetPath>io/holdfast/cli</targetPath>
         <includes>
           <include>worker.py</include>
+          <include>workers/*.py</include>
         </includes>
       </resource>
     </resources>

@@ -10,9 +10,7 @@ import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
@@ -45,7 +43,6 @@ import picocli.CommandLine.Parameters;
     })
 @ApiStatus.Internal
 public final class WorkerCommand implements CliCommand {
-  private static final String PROGRAM = "worker.py";
   private static final int OLDEST = 8;
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)");
   /** Cleaners of temporary directories delete what nobody has touched for days. */
@@ -125,11 +122,8 @@ public final class WorkerCommand implements CliCommand {
   }
 
   private int work(Terminal terminal, String python, AuthKey key) throws IOException, InterruptedException {
-    Path directory = Files.createTempDirectory("holdfast-worker");
-    Path program = directory.resolve(PROGRAM);
-    try (InputStream packed = WorkerCommand.class.getResourceAsStream("/io/holdfast/cli/" + PROGRAM)) {
-      Files.copy(packed, program);
-      ProcessBuilder command = new ProcessBuilder(command(python, program, key))
+    try (UnpackedWorker unpacked = new UnpackedWorker()) {
+      ProcessBuilder command = new ProcessBuilder(command(python, unpacked.program(), key))
           .directory(terminal.directory().toFile()).redirectOutput(ProcessBuilder.Redirect.INHERIT)
           .redirectError(ProcessBuilder.Redirect.INHERIT);
       Process workers = command.start(); // they end when their standard input does, so also with this process
@@ -142,14 +136,9 @@ public final class WorkerCommand implements CliCommand {
         }
       });
       while (!workers.waitFor(TOUCH_HOURS, TimeUnit.HOURS)) {
-        FileTime now = FileTime.fromMillis(System.currentTimeMillis());
-        Files.setLastModifiedTime(program, now);
-        Files.setLastModifiedTime(directory, now);
+        unpacked.touch(FileTime.fromMillis(System.currentTimeMillis()));
       }
       return stopped.get() ? ExitCode.OK : workers.exitValue();
-    } finally {
-      Files.deleteIfExists(program);
-      Files.deleteIfExists(directory);
     }
   }
 
