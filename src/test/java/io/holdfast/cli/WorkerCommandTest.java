@@ -46,6 +46,7 @@ class WorkerCommandTest {
   @Test
   void wrongOptionsAreRefusedBeforeAnythingStarts() throws Exception {
     assertThat(withPython("exit 1", "--processes", "0")).contains("--processes: invalid value '0'");
+    assertThat(withPython("exit 1", "--processes", "2", "--dev")).contains("--dev has one process");
     assertThat(withPython("exit 1", "--at", "here")).contains("--at: invalid value 'here'");
     assertThat(withPython("exit 1", "--authkey-file", "none")).contains("cannot read the key file");
   }

@@ -38,6 +38,10 @@ class WorkerIT {
     Files.copy(Path.of("examples/employees/staff.py"), directory.resolve("staff.py"));
     Files.writeString(directory.resolve("staff.py"), """
 
+        def debugged(number):
+            breakpoint()
+            return number
+
         def wait(number):
             import os
             os.mkfifo("gate")
@@ -47,8 +51,11 @@ class WorkerIT {
             return number
         """, StandardOpenOption.APPEND);
     String path = PythonScript.newest().orElseThrow().program().getParent() + ":" + System.getenv("PATH");
-    List<String> arguments = new ArrayList<>(List.of("worker", "staff", "--at", python, "--processes", "1"));
+    List<String> arguments = new ArrayList<>(List.of("worker", "staff", "--at", python));
     arguments.addAll(List.of(more));
+    if (!arguments.contains("--dev")) {
+      arguments.add("--processes=1");
+    }
     return HoldfastProcess.start(directory, Map.of("PATH", path), arguments.toArray(new String[0]));
   }
 
@@ -129,6 +136,24 @@ class WorkerIT {
       workers.kill();
       for (ProcessHandle each : started) {
         each.onExit().get(DEADLINE_S, TimeUnit.SECONDS);
+      }
+    }
+  }
+
+  @Test
+  void withDevTheDebuggerReadsTheInputOfTheCommand() throws Exception {
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
+      String ready = host.awaitLine("READY ");
+      try (HoldfastProcess worker = work(ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1"), "--dev")) {
+        worker.awaitLine("READY staff-");
+        worker.type("number += 41\ncontinue");
+        assertThat(run("call", "--at", ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1"), "workers", "call",
+            "debugged", "[1]").out()).containsExactly("42");
+        List<ProcessHandle> started = worker.descendants();
+        worker.kill();
+        for (ProcessHandle each : started) {
+          each.onExit().get(DEADLINE_S, TimeUnit.SECONDS);
+        }
       }
     }
   }

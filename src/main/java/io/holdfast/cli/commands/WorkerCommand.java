@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast worker staff                  offer the classes and functions of staff.py",
+      "  holdfast worker staff --dev            the same, with a debugger, logs and reloads",
       "  holdfast worker server:Office          offer what the manager class Office of server.py has registered",
       "  holdfast worker staff --processes 4 --at host:7871 --authkey-file host.key",
       "",
@@ -75,12 +76,19 @@ public final class WorkerCommand implements CliCommand {
       + "after SIGTERM or Ctrl-C (default ${DEFAULT-VALUE}). A second signal ends them at once.")
   private double grace;
 
+  @Option(names = "--dev", description = "Run everything in one process that has the terminal for breakpoint(), shows "
+      + "logs, and reloads when a source file changes.")
+  private boolean dev;
+
   @Override
   public Future<Integer> run(Terminal terminal) {
     at = at != null ? at : user == null ? "127.0.0.1:7871" : "127.0.0.1:7870";
     Endpoint.connecting(at, "--at");
     if (processes != null && processes < 1) {
       throw UsageException.of("--processes", processes, "use 1 or more");
+    }
+    if (processes != null && dev) {
+      throw UsageException.of("--processes", processes, "leave it out, because --dev has one process");
     }
     if (!(grace >= 0 && grace <= LONGEST_GRACE_S)) {
       throw UsageException.of("--grace", grace, "use a number of seconds from 0 to " + LONGEST_GRACE_S);
@@ -125,8 +133,9 @@ public final class WorkerCommand implements CliCommand {
     try (UnpackedWorker unpacked = new UnpackedWorker()) {
       ProcessBuilder command = new ProcessBuilder(command(python, unpacked.program(), key))
           .directory(terminal.directory().toFile()).redirectOutput(ProcessBuilder.Redirect.INHERIT)
-          .redirectError(ProcessBuilder.Redirect.INHERIT);
-      Process workers = command.start(); // they end when their standard input does, so also with this process
+          .redirectError(ProcessBuilder.Redirect.INHERIT)
+          .redirectInput(dev ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
+      Process workers = command.start(); // they watch that pipe, or else their parent, and end with this process
       AtomicBoolean stopped = new AtomicBoolean();
       StopSignal.onEach(() -> {
         if (stopped.getAndSet(true)) {
@@ -156,6 +165,9 @@ public final class WorkerCommand implements CliCommand {
     }
     if (processes != null) {
       command.add("--processes=" + processes);
+    }
+    if (dev) {
+      command.add("--dev");
     }
     return command;
   }
