@@ -1,7 +1,7 @@
 """What both managers need for actors whose classes the program has."""
 import functools
 import os
-from typing import TYPE_CHECKING, Any, Coroutine, Iterable, List, Optional, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Callable, Coroutine, Iterable, List, Optional, Tuple, TypeVar, overload
 
 from .actor_names import defined
 from .protocol import Settings
@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from .actors.worker import InProgram
 
 T = TypeVar("T")
+of_tests: List[Tuple["OwnActors", Settings]] = []  # the private managers of pytest's fixtures
 
 
 @overload
@@ -41,6 +42,15 @@ class OwnActors:
         """The classes of the program that no thread runs yet, neither here nor in the parent of a fork."""
         return [kind for kind in list(defined.values())
                 if not any(each.classes.get(kind._type) is kind for each in list(self._by_process.values()))]
+
+    def starter(self, settings: Settings, is_private: bool) -> Optional[Callable[[], None]]:
+        """What has to run before a manager's actor can be called: the program's classes, if its host is private or that
+        of a test. None if they run already."""
+        for own, its in [(self, settings)] if is_private else of_tests:
+            is_same = its.key == settings.key and any(port == its.addresses[0][1] for _, port in settings.addresses)
+            if is_same and own.missing():
+                return lambda: own.run(its, own.missing())
+        return None
 
     def run(self, settings: Settings, classes: Iterable[Any]) -> None:
         from .actors.worker import InProgram

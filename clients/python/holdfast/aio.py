@@ -147,13 +147,13 @@ class Manager(Registry, _Objects):
     def actor(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The actor of this type and key: `await m.actor("cart", "42").add("tea", 2)`. Its first call makes it."""
         at, kind = actor_at(type, key), Remote if isinstance(type, str) else proxy_class(Remote, cast(Any, type))
+        start: Any = self._actors.starter(self._line.settings, self._host is not None)
 
         async def offered() -> Found:
-            await asyncio.to_thread(self._actors.run, self._line.settings, self._actors.missing())
+            await asyncio.to_thread(start)
             return at, None, None
-        is_ready = self._host is None or not self._actors.missing()
         proxy = kind(self._line, at)
-        proxy._making = None if is_ready else offered
+        proxy._making = None if start is None else offered
         return proxy
 
     @chosen_by(run_or_namesake)

@@ -216,8 +216,8 @@ class Manager(Registry, _Objects):
         """The actor of this type and key: `m.actor("cart", "42").add("tea", 2)`. Its first call makes it. With a
         class in place of the type, type checkers know its methods. A private host runs the program's own classes."""
         at = actor_at(type, key)
-        if self._host is not None and self._actors.missing():
-            self._actors.run(self._line.settings, self._actors.missing())
+        if start := self._actors.starter(self._line.settings, self._host is not None):
+            start()
         return (Remote if isinstance(type, str) else proxy_class(Remote, cast(Any, type)))(self._line, at)
 
     @chosen_by(run_or_namesake)

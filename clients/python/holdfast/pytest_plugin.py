@@ -5,6 +5,7 @@ from typing import Iterator, Optional
 
 import pytest
 
+from .actor_proxies import of_tests
 from .errors import HoldfastError, NoSuchObject, ObjectGone
 from .locks import WORKERS
 from .manager import Manager
@@ -22,10 +23,12 @@ class _TestHost:
                 return self._manager
         self.stop()
         self._manager = Manager()
+        of_tests.append((self._manager._actors, self._manager._line.settings))
         return self._manager
 
     def stop(self) -> None:
         if self._manager is not None:
+            of_tests.remove((self._manager._actors, self._manager._line.settings))
             self._manager.shutdown()
             self._manager = None
 

@@ -16,6 +16,7 @@ from .host import PACKAGES
 OTHERS = os.environ.get("HOLDFAST_TEST_PACKAGES", "")
 GUIDE = pathlib.Path(PACKAGES).parents[1] / "docs" / "python.md"
 MORE_TESTS = """
+import asyncio
 import holdfast
 import pytest
 
@@ -46,6 +47,16 @@ def test_nothing_is_left(holdfast_manager, leaves):
         assert m.actor(Tally, 1).add() == 1
     elif leaves == "no manager":
         m.shutdown()
+
+def test_code_that_connects_by_itself_finds_the_actors(holdfast_address):
+    with holdfast.Manager(holdfast_address) as m:
+        assert m.actor("tally", 1).add() == 1
+
+def test_so_does_code_for_asyncio(holdfast_manager, holdfast_address):
+    async def add():
+        async with holdfast.aio.Manager(holdfast_address) as m:
+            return await m.actor("tally", 1).add(), await m.actor(Tally, 1).add()
+    assert (asyncio.run(add()), holdfast_manager.actor(Tally, 1).add()) == ((1, 2), 3)
 """
 
 
@@ -66,7 +77,7 @@ class FastApiTest(unittest.TestCase):
         plugin = project["project.entry-points.pytest11"]["holdfast"].strip('"')
         said = subprocess.run([sys.executable, "-m", "pytest", "-p", plugin], cwd=self.directory, env=self.environment,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=400)
-        self.assertEqual((0, True), (said.returncode, " 8 passed" in said.stdout), said.stdout)
+        self.assertEqual((0, True), (said.returncode, " 10 passed" in said.stdout), said.stdout)
 
     def test_the_processes_of_a_server_share_their_objects(self) -> None:
         command = [sys.executable, "-m", "uvicorn", "shop:app", "--workers", "2", "--port", "0", "--no-access-log",
