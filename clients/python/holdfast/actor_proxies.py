@@ -1,7 +1,7 @@
 """What both managers need for actors whose classes the program has."""
 import functools
 import os
-from typing import TYPE_CHECKING, Any, Callable, Coroutine, Iterable, List, Optional, Tuple, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generic, Iterable, List, Optional, Tuple, TypeVar, overload
 
 from .actor_names import defined
 from .protocol import Settings
@@ -24,6 +24,13 @@ def returned(call: T) -> T: ...
 def returned(call: Any) -> Any:
     """Returns its argument. It tells a type checker that the call of an actor's async method needs no await here."""
     return call
+
+
+class ActorProxy(Generic[T]):
+    """Only for annotations: the type that mypy_plugin gives the proxy of an actor whose calls are awaited."""
+
+    def __getattr__(self, name: str) -> Any:
+        raise AttributeError(name)
 
 
 @functools.lru_cache(maxsize=None)

@@ -13,7 +13,7 @@ from typing import Coroutine, Set, cast, overload
 from ._aio_objects import Objects
 from ._aio_operations import HostOperations
 from .actor_names import Key, actor_at, proxy_type
-from .actor_proxies import OwnActors, proxy_class
+from .actor_proxies import ActorProxy as ActorProxy, OwnActors, proxy_class
 from .aio_connection import Connection
 from .aio_holds import Held
 from .aio_namesakes import actor_or_namesake, run_or_namesake

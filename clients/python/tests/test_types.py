@@ -46,6 +46,35 @@ class Cart(holdfast.Actor, type="cart"):
 
 text: str = m.actor(Cart, "42").add(2)  # type: ignore[assignment]
 '''
+AWAITED = '''
+import holdfast
+import holdfast.aio
+
+
+class Cart(holdfast.Actor, type="cart"):
+    count: int = 0
+
+    def add(self, count: int) -> int:
+        return self.ask(Cart, "other").add(count)
+
+    async def total(self) -> int:
+        return await self.ask(Cart, "other").add(1) + await self.ask(Cart, "other").total()
+
+
+class Shop(holdfast.aio.Manager):
+    pass
+
+
+async def use(m: Shop, plain: holdfast.Manager) -> int:
+    cart: holdfast.aio.ActorProxy[Cart] = holdfast.within(m.actor(Cart, 1), 1)
+    m.actor(Cart, 1).add(1)  # type: ignore[unused-coroutine]
+    await cart.add("one")  # type: ignore[arg-type]
+    text: str = await cart.add(count=1)  # type: ignore[assignment]
+    await cart.ad(1)  # type: ignore[misc]
+    print(cart.count)  # type: ignore[misc]
+    await m.actor("cart", 1).anything()
+    return await cart.total() + await holdfast.aio.returned(cart.add(1)) + plain.actor(Cart, 1).add(1)
+'''
 # What the examples of a guide take for granted.
 GIVEN = {
     "python-entrance": "import typing\njobs: typing.Any\n",
@@ -66,8 +95,9 @@ def programs_of(guide):
 
 @unittest.skipUnless(MYPY or importlib.util.find_spec("mypy"), "mypy is not installed")
 class TypesTest(unittest.TestCase):
-    def check(self, *programs):
+    def check(self, *programs, settings=""):
         with tempfile.TemporaryDirectory() as directory:
+            pathlib.Path(directory, "mypy.ini").write_text("[mypy]\n" + settings)
             files = []
             for number, program in enumerate(programs):
                 files.append(os.path.join(directory, "program%d.py" % number))
@@ -82,6 +112,9 @@ class TypesTest(unittest.TestCase):
     def test_annotations_and_the_examples_of_all_guides(self):
         guides = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
         self.check(ANNOTATED, *(program for guide in guides for program in programs_of(guide)))
+
+    def test_with_the_plugin_asyncio_awaits_each_call_of_an_actor(self):
+        self.check(AWAITED, settings="plugins = %s" % os.path.join(PACKAGES, "holdfast", "mypy_plugin.py"))
 
 
 if __name__ == "__main__":
