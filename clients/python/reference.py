@@ -192,7 +192,8 @@ def error(name: str) -> Sequence[str]:
 
 
 def blocks() -> Iterator[str]:
-    exported = [getattr(holdfast, name) for name in [*holdfast.__all__, "reads", "register_conversion", "returned"]]
+    exported = [getattr(holdfast, name)
+                for name in [*holdfast.__all__, "log_filter", "reads", "register_conversion", "returned"]]
     yield INTRODUCTION.rstrip()
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter

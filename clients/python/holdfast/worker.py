@@ -93,7 +93,7 @@ def run_for_development(about: tuple, name: str) -> None:
         traceback.print_exc()
         sources.await_fix(error)
     sources.look()
-    show_logs()
+    show_logs(getattr(sys.modules.get("holdfast.actors"), "log_filter", None))
     actors = start_actors(spec, name, host, user, sources.await_fix)
     if user:
         sources.finish = actors.leave

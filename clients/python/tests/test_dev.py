@@ -60,7 +60,7 @@ class DevTest(unittest.TestCase):
             prices.write_text("TEA = 2")
             worker.until("READY")
             self.assertEqual([(2, pool.call("pid"))] * 2, [basket.add(), (2, self.m.Till().pid())])
-            worker.until("INFO shop: total 2")
+            worker.until("INFO shop [basket/1 add]: total 2")
 
             for call, result in (lambda: pool.call("debugged"), 1), (lambda: basket.add(True)[0], 4):
                 answer = caller.submit(call)

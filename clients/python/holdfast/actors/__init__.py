@@ -13,6 +13,7 @@ from ..actor_names import Key, actor_at, class_at, defined
 from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import Method, method_of, through_proxy
+from .context import log_filter as log_filter
 from .sends import by_signature, call_of
 from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
 

@@ -1,5 +1,6 @@
 """Tests actors without a host."""
 import asyncio
+import contextvars
 import copy
 import json
 import traceback
@@ -400,4 +401,4 @@ def _finish(method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
 
     effects.wait = awaited
     with ThreadPoolExecutor(1) as thread:
-        return thread.submit(asyncio.run, method).result()
+        return thread.submit(contextvars.copy_context().run, asyncio.run, method).result()

@@ -8,6 +8,7 @@ from ..actor_names import actor_at, class_at
 from ..errors import TooLarge, error_of
 from . import Actor, Effects, Message, Take, split
 from .calls import Method, Mismatch, method_of
+from .context import entered
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
 from .values import Writer, attributes, cached, fill, from_state
 
@@ -88,9 +89,10 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         warn_of_replaced(actor, given)
     begun = shared.begin(is_thorough)
     try:
-        result = getattr(actor, name)(*args, **named)
-        if inspect.iscoroutine(result):
-            result = finish(result, effects)
+        with entered(kind, name, turn):
+            result = getattr(actor, name)(*args, **named)
+            if inspect.iscoroutine(result):
+                result = finish(result, effects)
     finally:
         effects.end()
         refusal = shared.end(begun, is_thorough)

@@ -104,9 +104,18 @@ def take_terminal(descriptor: int) -> None:
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]
 
 
-def show_logs() -> None:
-    """Call it after the import: it does nothing if the program has set up logging."""
-    logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s")
+def show_logs(of_actors: Optional[Callable[[logging.LogRecord], bool]]) -> None:
+    """Call it after the import: it does nothing if the program has set up logging.
+
+    @param of_actors: holdfast.log_filter, if the program has actors"""
+    def with_actor(record: Any) -> bool:
+        is_in_actor = of_actors and of_actors(record) and record.holdfast_object
+        record.holdfast_turn = " [%s %s]" % (record.holdfast_object, record.holdfast_operation) if is_in_actor else ""
+        return True
+    handler = logging.StreamHandler()
+    handler.addFilter(with_actor)
+    logging.basicConfig(level=logging.INFO, handlers=[handler],
+                        format="%(asctime)s %(levelname)s %(name)s%(holdfast_turn)s: %(message)s")
 
 
 def skip_breakpoints() -> None:

@@ -96,6 +96,14 @@ class PythonClientIT extends ContractHost {
 
   @ReleaseTest
   @Test
+  void aMethodOfAnActorHasTheTraceOfItsCall() throws IOException {
+    PythonPackage api = PythonPackage.install("opentelemetry-api");
+    PythonScript.unittest(api.python(), Map.of("HOLDFAST_TEST_PACKAGES", api.folder().toString()), SECONDS,
+        "tests.test_actor_context");
+  }
+
+  @ReleaseTest
+  @Test
   void theGuideIsRightAboutFastApiAndPytest() throws IOException {
     PythonPackage others = PythonPackage.install("fastapi", "uvicorn", "httpx", "pytest");
     PythonScript.unittest(others.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",
