@@ -6,7 +6,7 @@ from typing import Any
 
 import holdfast
 
-from .host import HOST, KEY
+from .host import starts_hosts
 
 
 def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -> Any:
@@ -36,7 +36,16 @@ def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -
                            lambda own: own.update(members))
 
 
+@starts_hosts
 class HolderCase(unittest.TestCase):
+    host: Any
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        private = holdfast.Manager()
+        cls.addClassCleanup(private.shutdown)
+        cls.host = private._host
+
     def setUp(self) -> None:
         self.addCleanup(holdfast.actor_names.defined.update, dict(holdfast.actor_names.defined))
         self.addCleanup(holdfast.actor_names.defined.clear)  # or later private hosts would run them
@@ -49,7 +58,7 @@ class HolderCase(unittest.TestCase):
     def assert_kept(self, *cases: Any) -> None:
         """In the kit, and with a manager that opens no instances. @param cases: an annotation and its values"""
         kinds = [holder(hint) for hint, *_ in cases]
-        m = holdfast.Manager(HOST, KEY)
+        m = holdfast.Manager(self.host.bridge, self.host.key)
         self.addCleanup(m.shutdown)
         m.run_actors(*kinds)
         for kind, (hint, *values) in zip(kinds, cases):

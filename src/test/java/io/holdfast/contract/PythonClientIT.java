@@ -31,7 +31,8 @@ class PythonClientIT extends ContractHost {
   private static final int SECONDS = 300; // for each test
   /** These start one host or interpreter after the other. */
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
-      "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving");
+      "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
+      "tests.test_dev");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
