@@ -1763,9 +1763,10 @@ class ScheduleOperations(ObjectOperations):
              time_limit: Optional[Time] = None) -> bool:
         """Makes the call whenever the cron expression says, for example 30 2 * * 1-5: minute, hour, day of the month,
         month, day of the week. If both kinds of days are given, a day of either counts. Also takes the forms of node-
-        cron and Quartz, with the second first, and names such as @daily. The zone is one such as Europe/Berlin. If a
-        change of the clocks skips a time, the job runs when they change; a time that comes twice counts once. But if
-        the hour begins with *, the job goes on as if the clocks had not changed. Otherwise as every."""
+        cron and Quartz, with the second first, and names such as @daily. With six fields, both kinds of days must
+        match, as in node-cron. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
+        runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as if
+        the clocks had not changed. Otherwise as every."""
         return self._call("cron", name, expression, call, zone, missed, *if_given(in_ms(time_limit)))
 
     def every(self, name: str, every: Span, call: ObjectCall, missed: str = 'once',
