@@ -42,6 +42,8 @@ A = TypeVar("A", bound="Actor")
 T = TypeVar("T")
 M = TypeVar("M", bound="Manager")
 
+MOST_UNMADE = 10_000  # a program may ask for any number of objects that it never uses
+
 
 class _Objects(Objects):
     """Objects whose proxies are for asyncio."""
@@ -68,7 +70,14 @@ class _Objects(Objects):
                 await Proxy(line, at)._send(*filling)
             if name is None:
                 return at, Life(line, at.name), None
+            line.unmade.pop(name, None)
             return at, None, Asked(type, options, filling, line.session.begun)
+
+        if name is not None:
+            line.unmade.pop(name, None)
+            line.unmade[name] = make
+            if len(line.unmade) > MOST_UNMADE:
+                del line.unmade[next(iter(line.unmade))]
         return classes.get(type, classes[""])(line, None, make)
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:

@@ -86,6 +86,7 @@ class Connection:
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
+        self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
         self.away_since: Optional[float] = time.monotonic()
         self.heard = 0.0

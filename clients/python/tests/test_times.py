@@ -27,6 +27,19 @@ class TimesTest(unittest.TestCase):
     def assert_an_hour(self, seconds: Any) -> None:
         self.assertTrue(3_500 < seconds <= 3_600.001, seconds)
 
+    def test_a_job_finds_a_queue_that_asyncio_has_only_asked_for(self) -> None:
+        async def plan() -> None:
+            async with aio.Manager(HOST, KEY) as m:
+                for i in range(aio.MOST_UNMADE):
+                    m.named("never-used-%d" % i).Queue()
+                m.named("only-asked-for").Queue()
+                self.assertEqual(aio.MOST_UNMADE, len(m._line.unmade))
+                plans = m.Schedule()
+                await plans.after("job", 0, {"object": "only-asked-for", "op": "put", "args": ["report"]})
+                self.assertEqual("report", await (await m.find("only-asked-for")).get(timeout=30))
+                await (await m.find("only-asked-for")).drop()
+        asyncio.run(plan())
+
     def test_a_time_to_live_comes_back_in_seconds_however_it_was_given(self) -> None:
         entries = self.m.dict(lasting=1)
         for ttl in (3_600, HOUR, datetime.now() + HOUR, datetime.now(timezone(5 * HOUR)) + HOUR):
