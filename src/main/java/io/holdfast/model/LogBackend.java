@@ -3,7 +3,6 @@ package io.holdfast.model;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import org.jetbrains.annotations.ApiStatus;
@@ -24,16 +23,12 @@ public final class LogBackend {
   }
 
   /**
-   * Runs the action on the thread that logs, before each line is made. It must be cheap, and must not log.
+   * Has the action run on the thread that logs, before each line is made. It must be cheap, and must not log.
    *
-   * @return false if that is not possible
+   * @return installs that, and again after the logging was configured anew. It is cheap. Null if that is not possible
    */
-  public static boolean beforeEachLine(Runnable action) {
-    boolean isPossible = isLogback();
-    if (isPossible) {
-      Logback.beforeEachLine(action);
-    }
-    return isPossible;
+  public static Runnable beforeEachLine(Runnable action) {
+    return isLogback() ? Logback.beforeEachLine(action) : null;
   }
 
   private static boolean isLogback() {
@@ -41,7 +36,7 @@ public final class LogBackend {
   }
 
   /** A class of its own, so that it is not loaded without Logback. */
-  private static final class Logback extends TurboFilter implements LoggerContextListener {
+  private static final class Logback extends TurboFilter {
     private final Runnable action;
 
     private Logback(Runnable action) {
@@ -55,11 +50,14 @@ public final class LogBackend {
       }
     }
 
-    static void beforeEachLine(Runnable action) {
+    static Runnable beforeEachLine(Runnable action) {
       LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
       Logback filter = new Logback(action);
-      logs.addListener(filter);
-      logs.addTurboFilter(filter);
+      return () -> {
+        if (logs.getTurboFilterList().addIfAbsent(filter)) {
+          filter.start();
+        }
+      };
     }
 
     @Override
@@ -69,32 +67,6 @@ public final class LogBackend {
         action.run();
       }
       return FilterReply.NEUTRAL;
-    }
-
-    @Override
-    public boolean isResetResistant() {
-      return true;
-    }
-
-    /** Reading the configuration again has removed all filters. */
-    @Override
-    public void onReset(LoggerContext logs) {
-      logs.addTurboFilter(this);
-    }
-
-    @Override
-    public void onStart(LoggerContext logs) {
-      // the filter is there already
-    }
-
-    @Override
-    public void onStop(LoggerContext logs) {
-      // the filter holds nothing
-    }
-
-    @Override
-    public void onLevelChange(Logger logger, Level level) {
-      // the filter reads the level each time
     }
   }
 }

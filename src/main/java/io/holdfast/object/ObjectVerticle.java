@@ -43,6 +43,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ObjectVerticle implements Deployable, ObjectEnvironment, Clock {
   /** The address of the object of a name begins so. On other nodes their hosts route its messages. */
   public static final String ADDRESS_PREFIX = "holdfast.object.";
+  /** The header of a published call that the host has run already. */
+  public static final String ROUTED = "holdfast.routed";
 
   // A handler may call another object, whose answer calls another …: past this depth go through the event loop's queue.
   private static final int DEEPEST_INLINE = 32;
@@ -184,10 +186,14 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   /** Takes calls at its address from now on; its host knows it. */
   public void listen() {
     meter.objects(1);
-    consumer.handler(message -> BusCall.receive(message, message.body(), runtime.name(), nowMs(), call -> {
-      shared.atAddress().accept(call);
-      shared.sessions().admit(call, () -> dispatch(call));
-    }));
+    consumer.handler(message -> {
+      if (message.isSend() || !message.headers().contains(ROUTED)) {
+        BusCall.receive(message, message.body(), runtime.name(), nowMs(), call -> {
+          shared.atAddress().accept(call);
+          shared.sessions().admit(call, () -> dispatch(call));
+        });
+      }
+    });
   }
 
   /**

@@ -28,7 +28,7 @@ public final class OperationContext {
   /** Vert.x has no hook around callbacks, so their MDC is set when they log. That needs Vert.x to be initialized. */
   private static final class Callbacks {
     private static final ThreadLocal<Boolean> IS_SHOWN = ThreadLocal.withInitial(() -> false);
-    static final boolean ARE_HOOKED = LogBackend.beforeEachLine(Callbacks::showCurrent);
+    static final Runnable HOOK = LogBackend.beforeEachLine(Callbacks::showCurrent);
 
     static void add(ContextInternal context, OperationContext operation) {
       ContextInternal.LOCAL_MAP.get(context, ConcurrentHashMap::new).put(OperationContext.class, operation);
@@ -75,7 +75,8 @@ public final class OperationContext {
 
   /** Runs this thread in the operation. @return ends that */
   public Runnable enter() {
-    if (context != null && Callbacks.ARE_HOOKED) { // most operations log nothing, and need not pay for the MDC
+    if (context != null && Callbacks.HOOK != null) { // most operations log nothing, and need not pay for the MDC
+      Callbacks.HOOK.run();
       ContextInternal outer = context.beginDispatch();
       return () -> context.endDispatch(outer);
     }

@@ -467,6 +467,17 @@ class ClusterTest {
   }
 
   @Test
+  void aPublishedCallRunsOnceAtAnyHost() {
+    await(first.create("counter", "published", DictValue.of()), "create");
+    for (Host from : List.of(first, second)) {
+      await(from.vertx().eventBus().publisher("holdfast.object.published").write(new JsonObject().put("op", "add")),
+          "the write");
+      await(from.vertx().eventBus().request("holdfast.object.published", new JsonObject().put("op", "get")), "a read");
+    }
+    assertThat(await(TestCall.call(caller, "published", "get"), "the count")).isEqualTo(Value.of(2));
+  }
+
+  @Test
   void aSessionOpenedOverTheBusAtAnyHostServesAtTheOwnersAddress() {
     await(first.create("lock", "by-bus", DictValue.of()), "create");
     for (int i = 0; i < 2; i++) { // one at each host, in turn

@@ -239,6 +239,7 @@ class DeploymentContextTest {
         return "";
       }, false).andThen(done -> log.info("goes on"));
     })), ThreadingModel.EVENT_LOOP);
+    log.getLoggerContext().resetTurboFilterList(); // as a second start of a Spring application does
     look("probe/1");
     join(Future.future(done -> ofActor.future().result().runOnContext(later -> {
       log.info("other code on its thread");

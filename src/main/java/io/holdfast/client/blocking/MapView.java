@@ -1,6 +1,7 @@
 package io.holdfast.client.blocking;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.NoneValue;
@@ -307,10 +308,14 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
   }
 
   private boolean deleteIf(Value key, Value stored) {
-    if (!EntryValues.hasNan(stored)) {
-      return Answer.of(() -> raw.removeIf(key, stored));
+    try {
+      if (!EntryValues.hasNan(stored)) { // the host cannot compare that, and removeIf(Double::isNaN) must work
+        return Answer.of(() -> raw.removeIf(key, stored));
+      }
+    } catch (Denied mayOnlyRemove) {
+      // that was all that version 0.3 needed here
     }
-    Value present = read(key); // the host cannot compare it, and removeIf(Double::isNaN) must work
+    Value present = read(key);
     return present != null && ValueJson.toText(present).equals(ValueJson.toText(stored)) && delete(key);
   }
 

@@ -2,14 +2,18 @@ package io.holdfast.client.blocking;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
 
@@ -18,6 +22,8 @@ import java.util.List;
  * take still have their room, their keys and their order.
  */
 final class QueueDrain<E> {
+  /** The user may only drain, or the disk is so full that only calls run which remove something. */
+  static final int CANNOT_LEASE = -1;
   private static final int MOST_AT_ONCE = 1_000;
   private static final long LEASE_MS = 600_000; // the collection may be slow, as another view is
 
@@ -25,6 +31,7 @@ final class QueueDrain<E> {
   private final SharedQueue<Value> queue;
   private final Class<E> itemType;
   private final OperationModel get;
+  private volatile boolean mayEndLeases;
 
   QueueDrain(SharedObjects objects, SharedQueue<Value> queue, Class<E> itemType) {
     this.objects = objects;
@@ -33,9 +40,14 @@ final class QueueDrain<E> {
     get = TypeModel.of(SharedQueue.class, itemType).operation("get");
   }
 
-  /** Moves some of the next items. Returns how many; 0 if there is none. */
+  /** Moves some of the next items. Returns how many; 0 if there is none; or {@link #CANNOT_LEASE}. */
   int moveTo(Collection<? super E> target, int most) {
-    List<Delivery<Value>> leased = lease(Math.min(most, MOST_AT_ONCE));
+    List<Delivery<Value>> leased;
+    try {
+      leased = lease(Math.min(most, MOST_AT_ONCE));
+    } catch (Denied | Unavailable | NoSuchOperation refused) {
+      return CANNOT_LEASE;
+    }
     int added = 0;
     try {
       for (; added < leased.size(); added++) {
@@ -50,6 +62,10 @@ final class QueueDrain<E> {
 
   private List<Delivery<Value>> lease(int most) {
     Answer.requireBlockingThread();
+    if (!mayEndLeases) { // else the items would come back after the collection has taken them
+      Answer.of(() -> Future.all(queue.releaseUntried(List.of()), queue.acknowledgeMany(List.of())));
+      mayEndLeases = true;
+    }
     Answer<List<Delivery<Value>>> answer = new Answer<>(queue.leaseMany(most, LEASE_MS, Wait.none()));
     boolean hasNone = answer.failure() instanceof Empty
         || answer.failure() instanceof Failed failed && failed.type().equals("ShutDown");

@@ -162,20 +162,22 @@ final class QueueView<E> extends AbstractQueue<E> implements BlockingQueue<E> {
       throw new IllegalArgumentException("the queue '" + name + "' cannot be drained into itself; pass another");
     }
     boolean takesAll = target.getClass() == ArrayList.class || target.getClass() == LinkedList.class;
+    boolean leases = !takesAll;
     int drained = 0;
     while (drained < most) {
-      int moved = takesAll ? takeInto(target, most - drained) : drain.moveTo(target, most - drained);
+      int moved = leases ? drain.moveTo(target, most - drained) : takeInto(target, takesAll ? most - drained : 1);
       if (moved == 0) {
         break;
       }
-      drained += moved;
+      leases &= moved != QueueDrain.CANNOT_LEASE;
+      drained += Math.max(0, moved);
     }
     return drained;
   }
 
-  private int takeInto(Collection<? super E> list, int most) {
+  private int takeInto(Collection<? super E> target, int most) {
     List<E> items = Answer.of(() -> queue.drain(Math.min(MOST_AT_ONCE, most)));
-    list.addAll(items);
+    items.forEach(target::add);
     return items.size();
   }
 

@@ -116,6 +116,7 @@ public final class ObjectsAddress {
       WriteFuture.complete(delivery);
     }
     if (!delivery.send() && message.address().startsWith(ObjectVerticle.ADDRESS_PREFIX)) {
+      message.headers().set(ObjectVerticle.ROUTED, "true");
       delivery.next(); // other consumers may listen there
     }
   }
