@@ -29,7 +29,7 @@ class ViewAccessTest extends BridgeUsers {
   @ParameterizedTest
   @ValueSource(strings = {"drain", "drain lease_many", "drain release_untried acknowledge_many"})
   void aUserWhoMayDrainGetsEachItemOnce(String more) {
-    SharedObjects ana = anaWhoMay("create reads put " + more);
+    SharedObjects ana = anaWhoMay("create reads put_nowait " + more);
     String name = more.replace(' ', '-');
     var jobs = ana.blocking().queue(name, Integer.class);
     jobs.addAll(List.of(1, 2, 3));

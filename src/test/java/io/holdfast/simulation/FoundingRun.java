@@ -1,6 +1,5 @@
 package io.holdfast.simulation;
 
-import io.holdfast.model.Caller;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -64,7 +63,8 @@ public final class FoundingRun {
       strike();
       world.run(world.random.nextInt(1_500));
       heal();
-      world.await("a change", world.any(cluster.hosts()).call(Caller.anonymous(), cluster.ledger, "add",
+      // With a request id: an election may be under way, and a call without one would then be Unknown.
+      world.await("a change", cluster.client(world.any(cluster.hosts()), HEALING_MS).call(cluster.ledger, "add",
           Value.of("id" + i)));
       cluster.promises.acknowledged("id" + i);
     }

@@ -194,4 +194,24 @@ class ResumeScriptsTest {
       requireLivesAsLongAsItsClient(cluster, client, session);
     });
   }
+
+  /** Otherwise the client would take its locks for held, until it makes a call. */
+  @Test
+  void thatHostIsToldAlsoIfTheSessionHasEndedMeanwhile() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      String session = cluster.client(at, 100).session();
+      SimulatedHost leader = cluster.leader();
+      Connections sessions = leader.host().sessions();
+      byte[] secret = sessions.find(session).secret();
+      Session.Attachment givenUp = Future::succeededFuture;
+      cluster.network.set(leader.machine, at.machine, Wire.DROPS);
+      Session known = cluster.world.await("the late attempt",
+          leader.ask(host -> sessions.resume(session, secret, givenUp)));
+      leader.entrance.execute(() -> sessions.detach(known, givenUp));
+      cluster.world.until("its end", 2_000, () -> cluster.promises.hasEnded(session));
+      cluster.network.heal();
+      cluster.world.until("its host knows", LEASE_MS, () -> at.host().sessions().find(session) == null);
+    });
+  }
 }

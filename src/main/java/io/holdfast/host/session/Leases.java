@@ -129,12 +129,12 @@ final class Leases {
     return session.state().equals(new AtNode(node));
   }
 
-  /** If the node missed it, its client would go on there while the lease of the session runs out. */
+  /** If the node missed it, its client would go on there while the lease runs out, and after that. */
   private Future<Void> displace(Session session, String node) {
     Promise<Void> tried = Promise.promise();
     messenger.insist(() -> messenger.ask(node, new SessionMessages.Displaced(session.id()))
         .onComplete(told -> tried.tryComplete()),
-        lost -> ledger.isOpen() && messenger.isMember(node) && !session.hasEnded() && !isAt(session, node));
+        lost -> ledger.isOpen() && messenger.isMember(node) && !isAt(session, node));
     return clock.atMost(messenger.isSilent(node) ? 0 : LONGEST_GOODBYE_MS, tried.future());
   }
 
