@@ -302,7 +302,6 @@
         <targetPath>io/holdfast/cli</targetPath>
         <includes>
           <include>worker.py</include>
-          <include>workers/*.py</include>
         </includes>
       </resource>
     </resources>

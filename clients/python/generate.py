@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the operations of all types as Python classes, one file for threads and one for asyncio.
 
-    python3 generate.py            writes holdfast/_operations.py, _aio_operations.py and _aio_objects.py
+    python3 generate.py            writes holdfast/_operations.py, _aio_operations.py, _aio_objects.py and worker.py
     python3 generate.py --check    fails if they are stale
 
 They come from clients/types.json. Methods that are written by hand are left out: those of
@@ -252,11 +252,25 @@ def constructors():
             + source.replace("from . import proxies\n", "from . import aio_proxies as proxies\n"))
 
 
+def worker():
+    """One file that runs wherever it is copied: worker_template.py with the modules of holdfast/workers."""
+    head, tail = (HERE / "worker_template.py").read_text(encoding="utf-8").split("\n", 1)[1].split("_MODULES = {}\n")
+    whole = ("#!/usr/bin/env python3\n# Written by generate.py from worker_template.py and the folder workers: do not "
+             "edit.\n" + head + "_MODULES = {}\n")
+    for file in sorted((PACKAGE / "workers").glob("*.py")):
+        source = file.read_text(encoding="utf-8")
+        if "'''" in source:
+            sys.exit("%s has three single quotes, which would end its text in worker.py; use double ones" % file)
+        name = "holdfast_worker" + ("" if file.stem == "__init__" else "." + file.stem)
+        whole += "\n_MODULES[\"%s\"] = %d, r'''\n%s'''\n" % (name, whole.count("\n") + 2, source)
+    return whole + tail
+
+
 def main():
     types = json.loads((HERE.parent / "types.json").read_text(encoding="utf-8"))
     stale = []
     generated = {"_operations.py": text(written(types, False)), "_aio_operations.py": text(written(types, True)),
-                 "_aio_objects.py": constructors()}
+                 "_aio_objects.py": constructors(), "worker.py": worker()}
     for name, now in generated.items():
         file = PACKAGE / name
         if not file.exists() or file.read_text(encoding="utf-8") != now:

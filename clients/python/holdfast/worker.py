@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# Written by generate.py from worker_template.py and the folder workers: do not edit.
 """Runs your Python classes and functions for the clients of a Holdfast host.
 
     python3 worker.py staff --at 127.0.0.1:7871 --authkey-file data/authkey
@@ -12,14 +13,14 @@ the worker offers what the manager class Office of the module server has registe
 manager server. Either way the worker also runs the tasks of every m.Pool() of the host, and the actions of barriers.
 It runs the actors of the module, too: the classes that extend holdfast.Actor.
 
-It needs Python 3.8 or later, and the folder workers beside this file. A worker is an ordinary client of the host: it
+This one file needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it
 asks the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
 """
 # mypy: ignore-errors
+# ruff: noqa: F403, F405
 import argparse
 import importlib
 import importlib.machinery
-import importlib.util
 import os
 import pickle
 import queue
@@ -29,26 +30,1690 @@ import threading
 import traceback
 
 
-def _load_parts() -> None:
-    """For this file as a script. The name "workers" stays free for the modules of the program."""
-    folder = os.path.join(os.path.dirname(os.path.realpath(__file__)), "workers")
-    if os.path.exists(os.path.join(folder, "supervisor.py")):
-        spec = importlib.util.spec_from_file_location("holdfast_worker", os.path.join(folder, "__init__.py"))
-        sys.modules[spec.name] = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(sys.modules[spec.name])
-        return
+# The modules of the folder workers: the line of this file at which each begins, and its source.
+_MODULES = {}
+
+_MODULES["holdfast_worker"] = 36, r'''
+"""The parts of worker.py. They need Python 3.8 or later, and import nothing else of this package, because
+worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
+generate.py."""
+# ruff: noqa: F403
+import sys
+
+from .base import *
+from .calls import *
+from .dev import *
+from .forks import *
+from .functions import *
+from .keys import *
+from .lending import *
+from .links import *
+from .objects import *
+from .offers import *
+from .pickles import *
+from .pools import *
+from .supervisor import *
+from .tasks import *
+
+# Functions of this package travel by name, and each worker may have loaded it under another one.
+sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
+'''
+
+_MODULES["holdfast_worker.base"] = 62, r'''
+"""What all workers do: they attach, attach again, and leave."""
+# mypy: ignore-errors
+import os
+import queue
+import secrets
+import signal
+import sys
+import threading
+import time
+from multiprocessing import AuthenticationError, managers, pool
+
+from .calls import Gone, Taker, raised
+from .forks import handle_here
+from .links import WORKERS, Link
+from .pickles import Lacks
+
+UNUSABLE = 2  # how a process ends that cannot be started like this
+LONGEST_PAUSE_S = 5  # between two attempts to reach the host
+
+
+def say(text: str, to: int = 2) -> None:
+    os.write(to, (text + "\n").encode())  # in one piece, because other processes write there, too
+
+
+class Worker:
+    """Something that is attached to the host for as long as this process lives."""
+
+    here = None  # the one that runs the functions of this process
+    declines = True  # whether it leaves a call to others if it cannot import what the call needs
+    actors = None  # the worker of actors that shares its process
+
+    def __init__(self, host, name):
+        self.host, self.name = host, name
+        self.lacked = None  # what it has said last that it does not have
+        self.id = None  # a new one each time that it is attached
+        self.leaving, self._leave = False, queue.SimpleQueue()
+        self.number = None  # by which others know it
+
+    def offer(self):
+        """Names of functions, classes, and whether functions by value are accepted."""
+        raise NotImplementedError
+
+    def begin(self):
+        """Starts to take calls; the worker has a new id."""
+        raise NotImplementedError
+
+    def hear(self, news):
+        """The host says something that needs no answer."""
+        raise NotImplementedError
+
+    def run(self, attached):
+        """Attaches, and does so again whenever the host was away. @param attached: called each time"""
+        threading.Thread(target=self._end, daemon=True).start()
+        pause = 0
+        while True:
+            try:
+                with Link(self.host) as link:
+                    self.id = secrets.token_hex(16)
+                    self.number = link.ask(WORKERS, "attach", self.id, self.name, *self.offer())
+                    self.begin()
+                    attached()
+                    pause = 0
+                    while True:
+                        for news in link.take(self.id, [], 0, None):
+                            self.hear(news)
+            except AuthenticationError:
+                say("holdfast worker %s ends: the host at %s:%d has another key" % ((self.name,) + self.host.address))
+                os._exit(UNUSABLE)
+            except (OSError, EOFError, managers.RemoteError) as error:
+                if pause == 0:
+                    why = str(error).strip() or "the connection has ended"
+                    say("holdfast worker %s is not attached to %s:%d, and tries again: %s"
+                        % ((self.name,) + self.host.address + (why,)))
+            self.id = None
+            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
+            time.sleep(pause)
+
+    def decline(self, taker: Taker, task: dict, lacks: Lacks) -> None:
+        """Gives back a call that has not begun. A host before version 0.3 fails it with the error."""
+        cause = lacks.__cause__
+        error = raised(cause, pool.ExceptionWithTraceback(cause, cause.__traceback__))
+        if not self.declines:
+            return taker.answer(task, error=error)
+        if self.lacked != lacks.what:
+            self.lacked = lacks.what
+            say("holdfast worker %s leaves tasks to other workers: it has no %s" % (self.name, lacks.what))
+        taker.answer(task, lacks=lacks.what, error=error)
+
+    def leave_on_signal(self):
+        """SIGTERM lets this process end as soon as it has answered the calls that it runs."""
+        handle_here(signal.SIGTERM, self.leave)
+
+    def leave(self):
+        self.leaving = True
+        self._leave.put(None)  # all that is allowed here: a signal may interrupt the thread anywhere
+
+    def finish(self) -> None:
+        """Takes no more calls, and waits for those that run."""
+        if self.actors is not None:
+            self.actors.leave()
+        try:
+            with Link(self.host) as link:
+                link.ask(WORKERS, "leave", self.id, None)
+        except Exception:
+            pass  # it is not attached, so nobody waits for its answers
+
+    def _end(self):
+        self._leave.get()
+        self.finish()
+        for stream in sys.stdout, sys.stderr:
+            stream.flush()
+        os._exit(0)
+
+    def serve(self, worker, thread=None):
+        """Takes calls, over a connection of its own, until the worker has another id."""
+        while self.id == worker:
+            try:
+                with Link(self.host) as link:
+                    self.work(Taker(link, worker, thread))
+                    return
+            except (OSError, EOFError):
+                time.sleep(0.1)  # the host is away, or this connection alone broke
+            except Gone:
+                return
+
+    def work(self, taker):
+        """Runs calls until no more are wanted."""
+        raise NotImplementedError
+'''
+
+_MODULES["holdfast_worker.calls"] = 193, r'''
+"""Takes calls from the host, and hands in their answers."""
+# mypy: ignore-errors
+import collections
+import pickle
+import traceback
+from multiprocessing import managers
+
+from .pickles import Absent, Lacks, dumps
+
+
+class Gone(Exception):
+    """The host does not know this worker any more."""
+
+
+def opened(task, loads=pickle.loads):
+    """The arguments of a call: (args, named), and of a function that was sent along also the function."""
+    if "problem" in task:
+        raise ValueError(task["problem"])
     try:
-        importlib.import_module("holdfast.workers")
-    except ImportError:
-        sys.exit("holdfast worker: %s is missing; copy that folder with worker.py, or install holdfast-client" % folder)
+        return loads(task["pickle"])
+    except EOFError as error:
+        raise pickle.UnpicklingError("the arguments cannot be opened: %s" % error) from error
+
+
+def raised(error, sent=None):
+    """An exception as the host takes it; a Python client raises it again, or what is sent in its place."""
+    stack = "".join(traceback.format_exception(type(error), error, error.__traceback__))
+    described = {"type": type(error).__name__, "message": str(error), "stack": stack}
+    # a SystemExit should not end the client, which cannot import Lacks
+    if isinstance(error, Exception) and not isinstance(error, Lacks):
+        try:
+            instance = dumps(error if sent is None else sent)
+            if not isinstance(error, Absent):
+                pickle.loads(instance)  # some exceptions can be pickled and not be opened again
+            described["pickle"] = instance
+        except Exception:
+            pass  # the client gets a RemoteError with the stack
+    return described
+
+
+def refused(stack):
+    """What the server itself says about a call that did not reach its method."""
+    lines = stack.strip().splitlines()
+    return {"type": "RemoteError", "message": lines[-1] if lines else "", "stack": stack}
+
+
+class Taker:
+    """Takes calls for a worker, and hands in each answer with the request for the next call.
+
+    With the name of a thread it takes the calls of the objects of that thread."""
+
+    def __init__(self, link, worker, thread=None):
+        self.link, self.worker, self.thread = link, worker, thread
+        self.done = collections.deque()  # which another thread may hand in
+
+    def take(self, wait, most=1):
+        done = []
+        while self.done:
+            done.append(self.done.popleft())
+        try:
+            return self.link.take(self.worker, done, most, wait, self.thread)
+        except (managers.RemoteError, ValueError, TypeError) as error:
+            if "ObjectGone" in str(error):
+                raise Gone() from error
+            elif not done:
+                raise
+            problem = refused("the call has run, but the host refused its answer: %s" % error)
+            return self.link.take(self.worker, [each if "unstarted" in each or "lacks" in each
+                                                else dict(id=each["id"], error=problem)
+                                                for each in done], most, wait, self.thread)
+
+    def answer(self, task, **outcome):
+        self.done.append(dict(outcome, id=task["id"]))
+'''
+
+_MODULES["holdfast_worker.dev"] = 269, r'''
+"""`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
+import inspect
+import logging
+import os
+import sys
+import threading
+import time
+import traceback
+from typing import Any, Callable, Dict, Iterator, NoReturn, Optional, Set
+
+from .base import say
+from .functions import Functions
+
+LOOK_S = 0.25
+FINISH_S = 2.0  # how long a reload waits for the calls that run
+
+
+class OneProcess(Functions):
+    """Shares its process with the objects and perhaps a debugger, so nothing that concerns a function ends it."""
+
+    def __init__(self, objects: Any, functions: Dict[str, Any]) -> None:
+        super().__init__(objects.host, objects.name, functions)  # type: ignore[no-untyped-call]
+        self.objects = objects
+
+    def run(self, attached: Callable[[], None]) -> None:
+        has_objects = threading.Event()
+        threading.Thread(target=self.objects.run, args=(has_objects.set,), daemon=True).start()
+        has_objects.wait()
+        super().run(attached)  # type: ignore[no-untyped-call]
+
+    def hear(self, news: Dict[str, Any]) -> None:
+        if news["type"] == "cancel_task":
+            self.given_up.add(news["id"])
+
+    def make_room(self) -> None:
+        """maxtasksperchild has no effect."""
+
+    def finish(self) -> None:
+        super().finish()
+        self.objects.finish()
+
+
+class Sources:
+    """Watches the files of the imported modules, without installed ones. The parent starts the next process."""
+
+    def __init__(self) -> None:
+        self.finish: Callable[[], None] = lambda: None
+        self._times: Dict[str, Optional[int]] = {}
+        self._installed: Set[str] = set()
+        sys.dont_write_bytecode = True  # a cache misses a change within the same second
+        threading.Thread(target=self._watch, daemon=True).start()
+
+    def look(self, *more: str) -> Optional[str]:
+        """Notes new modules, and these files. @return a file that has changed"""
+        for file in {*_imported(), *more} - self._times.keys() - self._installed:
+            if file.startswith(os.path.dirname(os.__file__)) or "-packages" + os.sep in file:
+                self._installed.add(file)
+            else:
+                self._times[file] = _modified(file)
+        return next((file for file, known in list(self._times.items()) if _modified(file) != known), None)
+
+    def await_fix(self, error: Any) -> NoReturn:
+        """A module whose import has failed is not among the others."""
+        frames = traceback.extract_tb(error.__traceback__)
+        self.look(*(each.filename for each in frames), *filter(None, [getattr(error, "filename", None)]))
+        say("holdfast worker: starts again when you save a file")
+        while True:
+            threading.Event().wait()
+
+    def _watch(self) -> None:
+        while True:
+            time.sleep(LOOK_S)
+            changed = self.look()
+            if changed and not _is_debugging():
+                break
+        say("holdfast worker: %s has changed; reloading" % changed)
+        finishing = threading.Thread(target=self.finish, daemon=True)
+        finishing.start()
+        finishing.join(FINISH_S)
+        os._exit(0)
+
+
+def _imported() -> Iterator[str]:
+    files = (inspect.getattr_static(module, "__file__", None) for module in list(sys.modules.values()))
+    return (file for file in files if isinstance(file, str))
+
+
+def _modified(file: str) -> Optional[int]:
+    try:
+        return os.stat(file).st_mtime_ns
+    except OSError:
+        return None
+
+
+def _is_debugging() -> bool:
+    return any(frame.f_globals.get("__name__") == "bdb"
+               for top in sys._current_frames().values() for frame, _ in traceback.walk_stack(top))
+
+
+def take_terminal(descriptor: int) -> None:
+    """Makes it the standard input, and shows what the program prints at once."""
+    os.dup2(descriptor, 0)
+    os.close(descriptor)
+    sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]
+
+
+def show_logs(of_actors: Optional[Callable[[logging.LogRecord], bool]]) -> None:
+    """Call it after the import: it does nothing if the program has set up logging.
+
+    @param of_actors: holdfast.log_filter, if the program has actors"""
+    def with_actor(record: Any) -> bool:
+        is_in_actor = of_actors and of_actors(record) and record.holdfast_object
+        record.holdfast_turn = " [%s %s]" % (record.holdfast_object, record.holdfast_operation) if is_in_actor else ""
+        return True
+    handler = logging.StreamHandler()
+    handler.addFilter(with_actor)
+    logging.basicConfig(level=logging.INFO, handlers=[handler],
+                        format="%(asctime)s %(levelname)s %(name)s%(holdfast_turn)s: %(message)s")
+
+
+def skip_breakpoints() -> None:
+    """For the other workers, where a prompt could get no input. PYTHONBREAKPOINT may name a remote debugger."""
+    if not os.environ.get("PYTHONBREAKPOINT"):
+        sys.breakpointhook = lambda *args, **named: say("holdfast worker: breakpoint() is skipped; use --dev to debug")
+
+
+def end_with_parent() -> None:
+    """In place of end_with_input(), because the input is the terminal."""
+    parent = os.getppid()
+
+    def wait() -> None:
+        while os.getppid() == parent:
+            time.sleep(LOOK_S)
+        os._exit(0)
+    threading.Thread(target=wait, daemon=True).start()
+'''
+
+_MODULES["holdfast_worker.forks"] = 407, r'''
+"""Keeps what belongs to a worker from the processes that its tasks start."""
+import os
+import signal
+import socket
+import threading
+import weakref
+from typing import Any, Callable, Dict
+
+# The host notices that a worker is lost only when no process has its connections any more.
+sockets: "weakref.WeakSet[socket.socket]" = weakref.WeakSet()
+_handlers: Dict[int, Any] = {}
+_forking = threading.local()
+
+
+def handle_here(number: int, handler: Callable[[], None]) -> None:
+    """Handles a signal in this process only. In a child, terminate() and Ctrl-C have their usual effect."""
+    _handlers[number] = lambda number, frame: handler()
+    signal.signal(number, _handlers[number])
+
+
+def take_input() -> int:
+    """Moves standard input to a descriptor that programs do not inherit. Whoever reads the usual one finds its end."""
+    own = os.dup(0)
+    with open(os.devnull, "rb") as nothing:
+        os.dup2(nothing.fileno(), 0)
+    return own
+
+
+def _hold_signals() -> None:
+    """Python would drop a signal that reaches the child before its handler is reset."""
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, list(_handlers))
+
+
+def _release_signals() -> None:
+    if hasattr(_forking, "mask"):  # not if the fork has begun before this module was imported
+        signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)
+
+
+def _in_child() -> None:
+    for number, handler in _handlers.items():
+        if signal.getsignal(number) is handler:
+            signal.signal(number, signal.default_int_handler if number == signal.SIGINT else signal.SIG_DFL)
+    _handlers.clear()
+    _release_signals()
+    for each in list(sockets):
+        if each.fileno() >= 0:
+            os.close(each.detach())
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
+'''
+
+_MODULES["holdfast_worker.functions"] = 461, r'''
+"""The worker that runs functions."""
+# mypy: ignore-errors
+import collections
+import functools
+import os
+import queue
+import threading
+import time
+from multiprocessing import managers, pool
+
+from .base import Worker, say
+from .calls import Gone, Taker, opened, raised
+from .links import Link
+from .pickles import Lacks, dumps, imported
+from .tasks import ready
+
+MOST_AHEAD = 16  # calls that a process takes at once, while functions are short
+SHORT_S = 0.0005  # on average
+AHEAD_S = 0.005  # after this time, others get those that it has not begun
+
+
+class Functions(Worker):
+    """Runs functions, one at a time, on the main thread of its process."""
+
+    def __init__(self, host, name, functions):
+        super().__init__(host, name)
+        Worker.here = self
+        self.functions, self.begun = functions, queue.SimpleQueue()
+        self.current = None  # the call that runs now
+        self.ahead, self.given_up = collections.deque(), set()  # calls that it has taken, too
+        self.batch, self.size = 0, 0  # what it has taken last: a number, and how many calls
+        self.watched, self.watches = queue.SimpleQueue(), False
+
+    def offer(self):
+        return list(self.functions), {}, True
+
+    def begin(self):
+        self.begun.put(self.id)
+
+    def run(self, attached):
+        threading.Thread(target=super().run, args=(attached,), daemon=True).start()
+        threading.Thread(target=self.watch, daemon=True).start()
+        while True:
+            self.serve(self.begun.get())
+
+    def hear(self, news):
+        if news["type"] == "cancel_task" and news["id"] != self.current:
+            self.given_up.add(news["id"])
+        elif news["type"] == "cancel_task":
+            say("holdfast worker %s ends, because nobody waits for the function that it runs" % self.name)
+            os._exit(1)  # nothing else interrupts a function; another process begins
+
+    def make_room(self) -> None:
+        """For another process, as maxtasksperchild asks."""
+        self.leave()
+
+    def work(self, taker):
+        most = 1
+        while True:
+            self.given_up.clear()
+            self.ahead.extend(task for task in taker.take(None, 0 if self.leaving else most)
+                              if task["type"] != "cancel_task")  # of a call that this thread has finished
+            self.batch, self.size, begun = self.batch + 1, len(self.ahead), time.monotonic()
+            if self.size > 1 and not self.watches:
+                self.watches = True
+                self.watched.put(taker)
+            while True:
+                try:
+                    task = self.ahead.popleft()
+                except IndexError:  # also when they were given back
+                    break
+                if task["id"] not in self.given_up:
+                    self.current = task["id"]
+                    self.answer(taker, task)
+                    self.current = task = None  # keeps nothing alive while it waits
+                if self.leaving or time.monotonic() - begun > AHEAD_S:
+                    self.give_back(taker)
+            most = MOST_AHEAD if time.monotonic() - begun < SHORT_S * self.size else 1
+
+    def give_back(self, taker):
+        """Calls that it has not begun. Whoever takes one out of the line deals with it."""
+        while self.ahead:
+            try:
+                taker.answer(self.ahead.pop(), unstarted=True)
+            except IndexError:
+                return
+
+    def watch(self):
+        """When a function takes longer than those before it, hands in their results and gives back the next calls."""
+        while True:
+            taker, seen = self.watched.get(), None
+            while self.size > 1 and self.batch != seen:
+                seen = self.batch
+                time.sleep(AHEAD_S)
+            self.watches = False  # from now on the next calls are watched anew
+            self.give_back(taker)
+            if taker.done:
+                try:
+                    with Link(self.host) as link:
+                        other = Taker(link, taker.worker)
+                        other.done = taker.done
+                        for news in other.take(0, 0):
+                            self.hear(news)
+                except (OSError, EOFError, Gone, managers.RemoteError):
+                    pass  # the host has lost this worker, and others run its calls
+
+    def answer(self, taker, task):
+        try:
+            try:
+                if task["type"] == "run_code":
+                    args, named, function = opened(task, imported)
+                    run = ready(function, args, named)
+                else:
+                    args, named = opened(task)
+                    run = functools.partial(self.functions[task["function"]], *args, **named)
+            except Lacks as lacks:
+                return self.decline(taker, task, lacks)
+            taker.answer(task, pickle=dumps(run()))
+        except BaseException as error:  # sys.exit() too: the caller has to know
+            taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
+'''
+
+_MODULES["holdfast_worker.keys"] = 584, r'''
+"""The key of the host."""
+# mypy: ignore-errors
+import os
+import re
+
+SPACE = ("\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a"
+         "\u2028\u2029\u205f\u3000")  # what the host takes for white space
+
+
+def key_of(file):
+    """The host's key: that of the file, else of HOLDFAST_AUTHKEY, else the one that a host here has made."""
+    if file is None and "HOLDFAST_AUTHKEY" in os.environ:
+        return trimmed(os.fsencode(os.environ["HOLDFAST_AUTHKEY"]))
+    with open(file or "data/authkey", "rb") as content:
+        return trimmed(content.read())
+
+
+def trimmed(key: bytes) -> bytes:
+    """The host's rule, as in keys.py. A byte order mark and white space around a text do not belong to it: editors add
+    them. Random bytes may end like white space, so they lose only one line end."""
+    try:
+        text = key.decode("utf-8-sig").strip(SPACE)
+        if not re.search("[\x00-\x1f\x7f-\x9f]", text):
+            return text.encode()
+    except UnicodeDecodeError:
+        pass  # random bytes
+    return re.sub(rb"\r?\n\Z", b"", key)
+'''
+
+_MODULES["holdfast_worker.lending"] = 614, r'''
+"""Lets another process take the place of one whose function waits for a pool."""
+# mypy: ignore-errors
+import sys
+import threading
+import time
+import weakref
+from multiprocessing import managers, pool
+
+from .links import WORKERS, Link
+
+LEND_AFTER_S = 0.25  # a function that waits for a pool is seen after twice that time
+
+
+own_pools = weakref.WeakValueDictionary()  # those of Holdfast's own client in this process
+
+
+def note_pool(made):
+    """Tells the worker of this process, if there is one, of a pool of Holdfast's own client."""
+    getattr(sys.modules["holdfast_worker"], "own_pools", {})[id(made)] = made
+
+
+def waits_in(frame):
+    """Whether the code in this frame, or what it has called, waits for tasks that workers run."""
+    while frame is not None:
+        code = frame.f_code
+        if code is managers.BaseProxy._callmethod.__code__:
+            token = getattr(frame.f_locals.get("self"), "_token", None)
+            return token is not None and token.typeid in ("Pool", "AsyncResult", "Iterator")
+        elif code in (pool.ApplyResult.wait.__code__, pool.IMapIterator.next.__code__):
+            return hasattr(getattr(frame.f_locals.get("self"), "_pool", None), "runs_in_workers")
+        frame = frame.f_back
+    return False
+
+
+def waits_for_pool():
+    """Whether a thread of this process waits for tasks. With Holdfast's own client, a function can do that in many
+    ways, such as with an event loop or a callback. So there it counts that a pool has tasks."""
+    pools = (each() for each in own_pools.valuerefs())
+    return (any(each is not None and each._has_tasks() for each in pools)
+            or any(waits_in(frame) for thread, frame in sys._current_frames().items()
+                   if thread != threading.get_ident()))
+
+
+def lend(worker, start_substitute):
+    """Lets another process take the place of this one for as long as its function waits for a pool. Otherwise functions
+    that use pools could occupy all workers, and wait for each other for ever.
+
+    @param start_substitute: returns something with poll() and terminate(), as a Popen has them"""
+    before, substitute = None, None
+    while True:
+        time.sleep(LEND_AFTER_S)
+        current = worker.current
+        waits = current is not None and waits_for_pool()
+        if substitute is not None and (not waits or substitute.poll() is not None):
+            substitute.terminate()  # it finishes its call
+            substitute = None
+        elif waits and substitute is None and before == current and all_are_busy(worker.host):
+            substitute = start_substitute()
+        before = current if waits else None
+
+
+def all_are_busy(host):
+    try:
+        with Link(host) as link:
+            offered = link.ask(WORKERS, "offered")  # if a declined call waits, those who are idle cannot run it
+            return "declined" in offered or not any(each["code"] and each["idle"] for each in offered["workers"])
+    except (OSError, EOFError, managers.RemoteError):
+        return False  # the host is away
+'''
+
+_MODULES["holdfast_worker.links"] = 685, r'''
+"""Connections to the Python listener of the host."""
+# mypy: ignore-errors
+import pickle
+import socket
+from multiprocessing import connection, managers, process
+
+from . import forks
+from .pickles import dumps, passed_on
+
+WORKERS = "workers"  # the name of the host's pool
+GREETING_S = 10  # how long the host may take for its first words
+# after 10 s of silence the system asks 3 times, every 5 s. macOS has the second name for the first option
+PROBES = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
+LONG = b"\xff" * 4  # in place of the length of a message: it follows in 8 bytes
+
+
+class Host:
+    """Where the host is, and its key."""
+
+    def __init__(self, at, authkey):
+        name, _, port = at.rpartition(":")
+        self.address, self.authkey = (name.strip("[]"), int(port)), authkey
+        process.current_process().authkey = authkey  # for the proxies among arguments
+        managers.listener_client["pickle"] = connection.Listener, watched_client
+
+
+def watch_peer(made: socket.socket) -> None:
+    """Has the system ask an idle peer as often as the host does. A host that has given up a connection while the
+    network was away cannot say so, and by default the system would ask after two hours."""
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    for name, value in PROBES.items():
+        if hasattr(socket, name):
+            made.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
+
+
+def watched_client(address, family=None, authkey=None) -> connection.Connection:
+    """The connection of a proxy among the arguments: a function that waits there would occupy its worker."""
+    made = connection.Client(address, family, authkey)
+    if isinstance(address, tuple):
+        same = socket.socket(fileno=made.fileno())
+        watch_peer(same)
+        same.setblocking(True)  # it has got the program's default timeout
+        same.detach()
+    return made
+
+
+class Link:
+    """A connection to the host's pool. It takes one request at a time.
+
+    It is no Connection of multiprocessing, which fails if the program has a default timeout or uses gevent."""
+
+    def __init__(self, host):
+        self.socket = socket.create_connection(host.address, GREETING_S)
+        forks.sockets.add(self.socket)
+        self.input = self.socket.makefile("rb")
+        try:
+            self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            watch_peer(self.socket)
+            try:
+                self.input.peek(1)
+            except socket.timeout:
+                raise OSError("it does not answer; is this the address of the host's python entrance?") from None
+            self.socket.settimeout(None)
+            connection.answer_challenge(self, host.authkey)
+            connection.deliver_challenge(self, host.authkey)
+            self.ask(None, "accept_connection", "MainProcess|worker")
+        except BaseException:
+            self.close()
+            raise
+
+    def send_bytes(self, data: bytes) -> None:
+        size = len(data)
+        head = size.to_bytes(4, "big") if size < 1 << 31 else LONG + size.to_bytes(8, "big")
+        for piece in (head + data,) if size < 16_384 else (head, data):  # no copy of a long one
+            self.socket.sendall(piece)
+
+    def recv_bytes(self, most=None) -> bytes:
+        head = self._read(4)
+        size = int.from_bytes(self._read(8) if head == LONG else head, "big")
+        if most is not None and size > most:
+            raise OSError("its answer is too long; is this the address of the host's python entrance?")
+        return self._read(size)
+
+    def _read(self, size: int) -> bytes:
+        data = self.input.read(size)
+        if len(data) < size:
+            raise EOFError
+        return data
+
+    def ask(self, ident, method, *arguments):
+        return self.send(dumps((ident, method, arguments, {})))
+
+    def take(self, *arguments):
+        return self.send(pickle.dumps((WORKERS, "take", arguments, {})))  # plain data, and often
+
+    def send(self, request):
+        self.send_bytes(request)
+        kind, result = passed_on(self.recv_bytes())
+        if kind == "#RETURN":
+            return result
+        raise result if kind == "#ERROR" else managers.RemoteError(result)
+
+    def close(self):
+        """Ends it, also for a thread that waits for an answer."""
+        try:
+            self.socket.shutdown(socket.SHUT_RDWR)
+        except OSError:
+            pass  # the host has closed it
+        self.socket.close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *error):
+        self.close()
+'''
+
+_MODULES["holdfast_worker.objects"] = 803, r'''
+"""The worker that has objects."""
+# mypy: ignore-errors
+import io
+import pickle
+import threading
+from multiprocessing import managers, process, reduction
+
+from .base import Worker
+from .calls import opened, raised, refused
+from .links import WORKERS
+from .pickles import Lacks, dumps, imported, passed_on
+from .pools import Pool
+
+IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
+MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
+MAKE = ".make"  # the method by which the worker has one of these threads make an object
+
+
+class Server(managers.Server):
+    """CPython's manager server, without a port of its own."""
+
+    def __init__(self, registry, authkey):
+        self.registry, self.authkey, self.address = registry, process.AuthenticationString(authkey), None
+        self.id_to_obj, self.id_to_refcount, self.id_to_local_proxy_obj = {"0": (None, ())}, {}, {}
+        self.mutex, self.stop_event = threading.Lock(), threading.Event()
+
+
+def own_id(ident):
+    """What the server calls the object: before it may be the name of its thread."""
+    return ident.rpartition("/")[2]
+
+
+def require_here(callbacks: tuple) -> None:
+    """Callbacks run in the process that has the Pool. One that fails there would stop all results of the pool."""
+    try:
+        reduction.ForkingPickler(io.BytesIO()).dump(callbacks)
+    except Lacks as lacks:
+        raise ImportError("the worker that has this Pool cannot import the callback: it has no %s. Install that for "
+                          "all workers, or use holdfast.Manager, whose callbacks run in the client"
+                          % lacks.what) from None
+
+
+class Line:
+    """What the server takes for the connection of a client, who makes one call."""
+
+    def __init__(self, taker, task, of_pool=False):
+        self.taker, self.task, self.of_pool = taker, task, of_pool
+
+    def recv(self):
+        if self.task is None:
+            raise EOFError  # the server leaves, and keeps nothing of the call alive
+        # what is raised here, the server reports to the caller
+        args, named = opened(self.task, passed_on if self.of_pool else pickle.loads)
+        if self.of_pool and self.task["method"].endswith("_async"):
+            require_here(args[3:] + (named.get("callback"), named.get("error_callback")))
+        return own_id(self.task["object"]), self.task["method"], args, named
+
+    def send(self, message):
+        kind, payload = message
+        if kind == "#RETURN":
+            outcome = {"pickle": dumps(payload)}
+        elif kind == "#ERROR":
+            outcome = {"error": raised(payload)}
+        elif kind == "#PROXY":
+            exposed, token = payload
+            outcome = {"object": {"id": token.id, "typeid": token.typeid, "methods": list(exposed)}}
+        else:
+            outcome = {"error": refused(payload)}
+        self.taker.answer(self.task, **outcome)
+        self.task = None
+
+    def close(self):
+        pass
+
+
+class Objects(Worker):
+    """Has objects. The methods of most run one at a time, and always on the same thread: such an object may own a
+    database connection. The others are called as in CPython's own server, by as many threads as there are calls."""
+
+    def __init__(self, host, name, registry, offered, alone):
+        """@param alone: the typeids of the first kind"""
+        super().__init__(host, name)
+        self.registry, self.offered, self.alone, self.lock = registry, offered, alone, threading.Lock()
+        self.server = Server(registry, host.authkey)
+        self.idle, self.threads = 0, {}
+
+    def offer(self):
+        plain = {"doc": "", "methods": {}}
+        return [], dict(self.offered, Pool=plain, Barrier=plain), False
+
+    def begin(self):
+        self.server = Server(self.registry, self.host.authkey)  # nobody can call the objects of before
+        self.idle, self.threads = 0, {}  # those with objects of their own, and how many they have
+        self.hire()
+
+    def hire(self):
+        threading.Thread(target=self.serve, args=(self.id,), daemon=True).start()
+
+    def hear(self, news):
+        if news["type"] == "forget_object":
+            thread, _, ident = news["object"].rpartition("/")
+            try:
+                self.server.decref(None, ident)
+            except (KeyError, AssertionError):
+                return  # it is not there any more
+            if thread and ident not in self.server.id_to_refcount:
+                self.left(thread)
+
+    def next(self, taker):
+        """The next call, while another thread waits for the one after it. None if enough others wait."""
+        while True:
+            with self.lock:
+                self.idle += 1
+            try:
+                tasks = taker.take(IDLE_MS)
+            finally:
+                with self.lock:
+                    self.idle -= 1
+                    alone = self.idle == 0
+            for task in tasks:
+                if "id" in task and task["type"] != "cancel_task":
+                    if alone:
+                        self.hire()
+                    return task
+                self.hear(task)
+            if not tasks and not alone:
+                return None
+
+    def work(self, taker):
+        while taker.thread:
+            for task in taker.take(None):
+                self.serve_own(taker, task)
+                task = None  # keeps nothing alive while it waits
+        while True:
+            task = self.next(taker)
+            if task is None:
+                return
+            elif task["type"] != "make_object":
+                self.call(taker, task)
+            elif task["typeid"] in self.alone:
+                self.make_elsewhere(taker, task)
+            else:
+                self.make(taker, task)
+
+    def serve_own(self, taker, task):
+        """On a thread with objects of its own."""
+        if task["type"] == "forget_object":
+            self.hear(task)
+        elif task["method"] == MAKE:
+            (made,), _ = opened(task)
+            self.make(taker, made, taker.thread + "/")
+            taker.answer(task, pickle=dumps(None))
+        else:
+            self.call(taker, task)
+
+    def make_elsewhere(self, taker, task):
+        """Has the thread make the object that will own it. That thread waits for the host, so the host tells it."""
+        thread = self.thread()
+        try:
+            taker.link.ask(WORKERS, "invoke", "%d.%s/" % (self.number, thread), MAKE, [task])
+        except (managers.RemoteError, ValueError, TypeError) as error:
+            self.left(thread)
+            taker.answer(task, error=raised(error))
+
+    def thread(self):
+        """The name of the thread that gets the next object: a new one, unless one is free or there are too many."""
+        with self.lock:
+            name = min(self.threads, key=self.threads.get, default=None)
+            if name is None or self.threads[name] > 0 and len(self.threads) < MOST_THREADS:
+                name = str(len(self.threads))
+                self.threads[name] = 0
+                threading.Thread(target=self.serve, args=(self.id, name), daemon=True).start()
+            self.threads[name] += 1
+            return name
+
+    def left(self, thread):
+        """An object of this thread is gone."""
+        with self.lock:
+            if thread in self.threads:  # otherwise it was attached before
+                self.threads[thread] -= 1
+
+    def make(self, taker, task, prefix=""):
+        try:
+            try:  # all workers offer these two, whatever their project
+                args, named = opened(task, imported if task["typeid"] in ("Pool", "Barrier") else pickle.loads)
+            except Lacks as lacks:
+                if prefix or not self.declines:
+                    raise lacks.__cause__ from None
+                return self.decline(taker, task, lacks)
+            ident, exposed = self.server.create(None, task["typeid"], *args, **named)
+            taker.answer(task, object={"id": prefix + ident, "typeid": task["typeid"], "methods": list(exposed)})
+        except BaseException as error:
+            taker.answer(task, error=dict(raised(error), type="RemoteError"))
+            if prefix:
+                self.left(taker.thread)
+
+    def call(self, taker, task):
+        line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
+        try:
+            self.server.serve_client(line)
+        except SystemExit as error:
+            if line.task:
+                line.send(("#ERROR", error))  # the method has called sys.exit()
+'''
+
+_MODULES["holdfast_worker.offers"] = 1009, r'''
+"""Finds what a module or a manager class offers."""
+# mypy: ignore-errors
+import functools
+import importlib
+import inspect
+import sys
+from multiprocessing import managers
+
+from .pools import Pool
+
+
+def summary(thing):
+    return (inspect.getdoc(thing) or "").split("\n\n")[0]
+
+
+def described(type_):
+    methods = {name: {"doc": summary(getattr(type_, name)), "reads": False} for name in managers.public_methods(type_)}
+    return {"doc": summary(type_), "methods": methods}
+
+
+def of_module(module):
+    """The classes, as a registry, and the functions that the module itself defines."""
+    own = {name: thing for name, thing in vars(module).items()
+           if not name.startswith("_") and getattr(thing, "__module__", None) == module.__name__}
+    actor = getattr(sys.modules.get("holdfast.actors"), "Actor", ())
+    classes = {name: thing for name, thing in own.items()
+               if inspect.isclass(thing) and not issubclass(thing, (BaseException, managers.BaseManager, actor))}
+    registry = {name: (type_, managers.public_methods(type_), None, managers.AutoProxy)
+                for name, type_ in classes.items()}
+    return (registry, {name: described(type_) for name, type_ in classes.items()},
+            {name: thing for name, thing in own.items() if inspect.isfunction(thing)})
+
+
+def of_manager(type_):
+    """What a manager class has registered beside the types that every SyncManager has."""
+    if not issubclass(type_, managers.BaseManager):  # a holdfast.Manager, which has such a class for this
+        type_ = type_._registered() or managers.SyncManager
+    return of_registry(type_._registry)
+
+
+def of_registry(registry):
+    registry = {typeid: entry for typeid, entry in registry.items()
+                if managers.SyncManager._registry.get(typeid) != entry}
+    return registry, {typeid: {"doc": summary(entry[0]), "methods": {}} for typeid, entry in registry.items()
+                      if entry[0] is not None}
+
+
+def code_of(host, spec):
+    """The registry of what is offered, its classes, those whose objects have a thread, and the functions."""
+    module, _, manager = spec.partition(":")
+    module = importlib.import_module(module)
+    if manager:
+        registry, classes = of_manager(getattr(module, manager))
+        return with_pool(host, registry), classes, (), {}
+    registry, classes, functions = of_module(module)
+    return with_pool(host, registry), classes, set(classes), functions
+
+
+def with_pool(host, registry):
+    """Also what every worker has: the types of multiprocessing that run functions."""
+    standard = dict(managers.SyncManager._registry)
+    standard["Pool"] = (functools.partial(Pool, host),) + tuple(standard["Pool"][1:])
+    return dict(standard, **registry)
+'''
+
+_MODULES["holdfast_worker.pickles"] = 1075, r'''
+"""Writes and opens pickles, also those that name what this process cannot import."""
+# mypy: ignore-errors
+import io
+import pickle
+import sys
+import types
+from multiprocessing import reduction
+
+from .stops import map_chunk, starmap_chunk
+
+PLAIN = {type(None), bool, int, float, str, bytes}  # what every kind of pickler writes in the same way
+
+
+class Lacks(pickle.UnpicklingError):
+    """This process cannot import something that a pickle names. Another worker may be able to."""
+
+    def __init__(self, what: str) -> None:
+        super().__init__(what)
+        self.what = what
+
+    def __str__(self) -> str:
+        return "the worker has no %s" % self.what
+
+
+class Script(types.ModuleType):
+    """Stands for the program of a client, which a worker does not have."""
+
+    def __getattr__(self, name):
+        if name.startswith("__"):
+            raise AttributeError(name)
+        raise pickle.UnpicklingError(
+            "the worker has no '%s': it is defined in the program that the client runs, or in its notebook. Define it "
+            "in a module that workers can import, too. Or use holdfast.Manager in the client, and install cloudpickle "
+            "there and for the workers: then functions are sent along" % name)
+
+
+def dumps(value):
+    if type(value) in PLAIN:  # takes a tenth of the time
+        return pickle.dumps(value)
+    # not ForkingPickler.dumps(), nor Connection.recv(): some versions of Python may crash when they collect the garbage
+    # of BytesIO.getbuffer()
+    out = io.BytesIO()
+    try:
+        reduction.ForkingPickler(out).dump(value)
+    except Lacks:
+        out = io.BytesIO()
+        AbsentPickler(out).dump(value)
+    except pickle.PickleError as error:  # from Python 3.14 on, what Script raises is passed on as it is
+        if not isinstance(sys.modules["__main__"], Script) or (
+                isinstance(error, pickle.PicklingError) and "__main__" not in str(error)):
+            raise
+        out = io.BytesIO()
+        ProgramPickler(out).dump(value)
+        sys.modules["__main__"] = Script("__main__")  # another client may have such a class, too
+    return out.getvalue()
+
+
+class ProgramPickler(reduction.ForkingPickler):
+    """Writes instances of classes that came with a function: their names are those in the program of the client."""
+
+    def reducer_override(self, value):
+        if isinstance(value, type) and value.__module__ == "__main__":
+            setattr(sys.modules["__main__"], value.__name__, value)  # where pickle looks for it
+        return NotImplemented
+
+
+class Reader(pickle.Unpickler):
+    """Raises Lacks for what cannot be imported. Another project may have a module of the same name."""
+
+    def find_class(self, module: str, name: str):
+        if module == "multiprocessing.pool" and name in ("mapstar", "starmapstar"):
+            return map_chunk if name == "mapstar" else starmap_chunk
+        try:
+            return super().find_class(module, name)
+        except AttributeError as error:
+            if module not in sys.modules:  # its import has failed
+                raise
+            raise Lacks("'%s' in module '%s'" % (name, module)) from error
+
+    def load(self):
+        try:
+            return super().load()
+        except ImportError as error:
+            is_module = isinstance(error, ModuleNotFoundError) and error.name
+            raise Lacks("module '%s'" % error.name if is_module else "working import (%s)" % error) from error
+
+
+def imported(data: bytes):
+    """What is in the pickle. @raises Lacks"""
+    return Reader(io.BytesIO(data)).load()
+
+
+class Absent(Exception):
+    """Stands for a function, class or instance that this process cannot import and only passes on: the Pool of a
+    multiprocessing client may live in a worker of another project. It keeps the steps by which its pickle makes the
+    real one. It is an exception because a task may raise it."""
+
+    def __init__(self, what: str, opcode: bytes, *operands) -> None:
+        super().__init__(what)
+        self.what, self.steps = what, [(opcode, operands)]
+
+    def __setstate__(self, state) -> None:
+        self.steps.append((pickle.BUILD, (state,)))
+
+    def __setitem__(self, key, value) -> None:
+        self.steps.append((pickle.SETITEM, (key, value)))
+
+    def append(self, item) -> None:
+        self.steps.append((pickle.APPEND, (item,)))
+
+    def _refuse(self, *args, **named):
+        raise Lacks(self.what)
+
+    __call__ = __iter__ = __reduce_ex__ = _refuse
+
+
+class AbsentReader(pickle._Unpickler):  # only the one that is written in Python lets single opcodes be replaced
+    """Puts an Absent in place of what cannot be imported, and of all that is made with it."""
+
+    dispatch = dict(pickle._Unpickler.dispatch)
+
+    def find_class(self, module: str, name: str):
+        try:
+            return super().find_class(module, name)
+        except (ImportError, AttributeError):
+            return Absent("'%s' of module '%s'" % (name, module), pickle.STACK_GLOBAL, module, name)
+
+    def make(self, opcode: bytes, count: int) -> None:
+        operands = self.stack[-count:]
+        maker = operands[1][0] if operands[0] is getattr else operands[0]  # a bound method
+        if isinstance(maker, Absent):
+            self.stack[-count:] = [Absent(maker.what, opcode, *operands)]
+        else:
+            pickle._Unpickler.dispatch[opcode[0]](self)
+
+    dispatch[pickle.REDUCE[0]] = lambda self: self.make(pickle.REDUCE, 2)
+    dispatch[pickle.NEWOBJ[0]] = lambda self: self.make(pickle.NEWOBJ, 2)
+    dispatch[pickle.NEWOBJ_EX[0]] = lambda self: self.make(pickle.NEWOBJ_EX, 3)
+
+
+class AbsentPickler(pickle._Pickler):
+    """Writes each Absent as what it stands for."""
+
+    def __init__(self, out: io.BytesIO) -> None:
+        super().__init__(out, 4)
+        self.dispatch_table = reduction.ForkingPickler(out).dispatch_table
+
+    def save(self, value, save_persistent_id: bool = True) -> None:
+        if not isinstance(value, Absent) or id(value) in self.memo:
+            return super().save(value, save_persistent_id)
+        for number, (opcode, operands) in enumerate(value.steps):
+            for operand in operands:
+                self.save(operand)
+            self.write(opcode)
+            if number == 0 and id(value) in self.memo:  # its own arguments contain it, so it is complete
+                return self.write(pickle.POP + self.get(self.memo[id(value)][0]))
+            elif number == 0:
+                self.memoize(value)
+
+
+def passed_on(data: bytes):
+    """What is in a pickle that is meant for another process."""
+    try:
+        return pickle.loads(data)
+    except (ImportError, AttributeError):
+        return AbsentReader(io.BytesIO(data)).load()
+'''
+
+_MODULES["holdfast_worker.pools"] = 1244, r'''
+"""The Pool of a multiprocessing client, which lives in a worker."""
+# mypy: ignore-errors
+import itertools
+import threading
+import weakref
+from multiprocessing import managers, pool
+
+from .links import WORKERS, Link
+from .pickles import dumps
+from .stops import refuse_stops
+from .tasks import Preparation
+
+MOST_GROUPED = 128  # tasks that all threads of a pool have sent in groups
+LONGEST_GROUPED = 16_384  # bytes of a task; with more, its own request costs little beside them
+
+
+class Group:
+    """Tasks of a map that share one request, which costs more than a short task. The host still gives each of them to
+    whichever worker is free. A map has no result before its last task, so it loses nothing by the common answer."""
+
+    def __init__(self, numbers: list, pickles: list, tell) -> None:
+        """@param numbers: the job and index of each; @param tell: takes these and an outcome"""
+        self.numbers, self.pickles, self.tell = numbers, pickles, tell
+
+    def run(self, link):
+        """Ends as the first task, whose place it has in the pool."""
+        try:
+            results = link().ask(WORKERS, "run_all", self.pickles)
+        except Exception as error:
+            for number in self.numbers[1:]:
+                self.tell(number + ((False, error),))
+            raise
+        for place in range(1, len(results)):
+            self.tell(self.numbers[place] + ((True, results[place]),))
+        return results[0]
+
+
+def takes_groups(link: Link) -> bool:
+    try:
+        return link.ask(WORKERS, "run_all", []) == []
+    except managers.RemoteError:
+        return False  # a host before version 0.3
+
+
+class Elsewhere:
+    """Runs the tasks of one pool in the workers of the host. Each thread of the pool has a connection of its own."""
+
+    def __init__(self, host, preparation):
+        self.host, self.lock, self.links, self.over = host, threading.Lock(), {}, False
+        self.preparation = preparation
+
+    def __call__(self, function, args, named):
+        if isinstance(function, Group):
+            return function.run(self.link)
+        return self.link().ask(WORKERS, "run", *self.preparation.of(function, args, named))
+
+    def grouped(self, tasks, size: int, tell):
+        """The tasks of a map, with a Group in place of several for as long as they are small."""
+        for some in iter(lambda: list(itertools.islice(tasks, size)), []):
+            pickles = list(itertools.takewhile(bool, map(self.small_pickle, some)))
+            if len(pickles) < len(some):
+                yield from itertools.chain(some, tasks)
+            else:
+                yield some[0][:2] + (Group([task[:2] for task in some], pickles, tell), (), {})
+
+    def small_pickle(self, task: tuple) -> bytes:
+        """Empty if the task needs a request of its own."""
+        try:
+            data = dumps(self.preparation.of(*task[2:]))
+        except Exception:
+            return b""  # it fails again there, and the caller gets the error
+        return data if len(data) <= LONGEST_GROUPED else b""
+
+    def link(self):
+        thread = threading.get_ident()
+        with self.lock:
+            if self.over:
+                raise ValueError("the pool was terminated")
+            if thread not in self.links:
+                self.links[thread] = Link(self.host)
+            return self.links[thread]
+
+    def close(self):
+        """Gives up the tasks that still run; the host tells the workers."""
+        with self.lock:
+            self.over = True
+            while self.links:
+                self.links.popitem()[1].close()
+
+
+class Pool(pool.ThreadPool):
+    """multiprocessing's own Pool. Its tasks are run by all workers of the host; each of its threads waits for one."""
+
+    runs_in_workers = True
+    _state = None  # until it has begun: wrong options are refused earlier
+    _group_size = 1  # with groups, more tasks may run at one time than the pool has threads
+
+    def __init__(self, host, processes=None, initializer=None, initargs=(), maxtasksperchild=None):
+        preparation = Preparation(initializer, initargs, maxtasksperchild)
+        if processes is None:
+            with Link(host) as link:
+                workers = sum(worker["code"] for worker in link.ask(WORKERS, "offered")["workers"])
+                processes = 2 * workers or 1  # while one task runs, the next waits in the host
+                if takes_groups(link):
+                    self._group_size = MOST_GROUPED // processes
+        self._elsewhere = Elsewhere(host, preparation)
+        pool.Pool.__init__(self, processes)
+        weakref.finalize(self, self._elsewhere.close)
+
+    def _setup_queues(self):
+        super()._setup_queues()
+        put, elsewhere = self._inqueue.put, self._elsewhere  # a reference to the pool itself would keep it alive
+        self._quick_put = lambda task: put(task and (task[0], task[1], elsewhere, task[2:], {}))
+
+    def _guarded_task_generation(self, job: int, function, iterable):
+        tasks = super()._guarded_task_generation(job, function, iterable)
+        if isinstance(self._cache.get(job), pool.IMapIterator):
+            refuse_stops(self._cache[job])
+        if self._group_size > 1 and isinstance(self._cache.get(job), pool.MapResult):
+            return self._elsewhere.grouped(tasks, self._group_size, self._outqueue.put)
+        return tasks
+
+    def terminate(self):
+        self._elsewhere.close()
+        super().terminate()
+
+    def join(self):
+        super().join()
+        self._elsewhere.close()
+'''
+
+_MODULES["holdfast_worker.stops"] = 1376, r'''
+"""Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
+so that results are missing without a word."""
+import weakref
+from typing import Any, Callable, Iterable, List, Tuple
+
+Chunk = Tuple[Callable[..., Any], Iterable[Any]]
+
+
+def _error_for(stop: StopIteration) -> RuntimeError:
+    error = RuntimeError("the function of a map raised %r; catch that in the function, or raise another error" % stop)
+    error.__cause__ = stop
+    return error
+
+
+def map_chunk(chunk: Chunk) -> List[Any]:
+    """A worker runs this in place of multiprocessing.pool.mapstar."""
+    return starmap_chunk((chunk[0], zip(chunk[1])))
+
+
+def starmap_chunk(chunk: Chunk) -> List[Any]:
+    """And this in place of starmapstar."""
+    function, items = chunk
+    try:
+        return [function(*item) for item in items]
+    except StopIteration as stop:
+        raise _error_for(stop) from stop
+
+
+def refuse_stops(results: Any) -> None:
+    """For the results of an imap, whose tasks may have no chunks. Call it before the first task is sent."""
+    plain, alive = type(results)._set, weakref.ref(results)
+
+    def set_outcome(index: int, outcome: Tuple[bool, Any]) -> None:
+        is_stop = not outcome[0] and isinstance(outcome[1], StopIteration)
+        plain(alive(), index, (False, _error_for(outcome[1])) if is_stop else outcome)
+    results._set = set_outcome
+'''
+
+_MODULES["holdfast_worker.supervisor"] = 1415, r'''
+"""Starts the processes of workers, replaces them, and ends them."""
+# mypy: ignore-errors
+import os
+import pickle
+import signal
+import subprocess
+import sys
+import threading
+import time
+
+from .base import UNUSABLE, say
+
+STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
+# the file that carries this module, or else that of the package
+PROGRAM = getattr(__spec__.loader, "program", None) or os.path.abspath(os.path.join(__file__, "..", "..", "worker.py"))
+
+
+class Stop:
+    """What SIGTERM and Ctrl-C ask for: the first lets the processes finish their calls, for so many seconds at most,
+    and the second ends them at once."""
+
+    def __init__(self, seconds, directed):
+        """@param directed: whether another process passes its signals on, and ends this one by its input. A signal for
+        a group of processes reaches both, so there a second one means nothing"""
+        self.seconds, self.directed, self.deadline = seconds, directed, None
+        for each in signal.SIGTERM, signal.SIGINT:
+            signal.signal(each, self.hear)
+
+    def hear(self, number, frame):
+        if self.deadline is None:
+            self.deadline = time.monotonic() + self.seconds
+        elif not self.directed:
+            self.deadline = 0
+
+    def let_finish(self, processes):
+        """Returns when they have ended, or when it is time."""
+        for each in processes:
+            each.terminate()
+        told = time.monotonic() + 1
+        while time.monotonic() < self.deadline:
+            running = sum(each.poll() is None for each in processes)
+            if not running:
+                return
+            if time.monotonic() > told:
+                told = self.deadline
+                say("holdfast worker: %d processes finish their calls, for %g s at most; another signal ends them now"
+                    % (running, self.seconds))
+            time.sleep(0.02)
+
+
+def start(about):
+    """Starts a process that ends when this one does."""
+    terminal = [os.dup(0)] if about[0] == "dev" else []
+    started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
+                               pass_fds=terminal)
+    for each in terminal:
+        os.close(each)
+    try:
+        started.stdin.write(pickle.dumps(about))
+        started.stdin.flush()
+    except OSError:
+        pass  # it has ended already
+    return started
+
+
+def supervise(processes, stop=None):
+    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one."""
+    running = {}
+    while stop is None or stop.deadline is None:
+        for number, about in enumerate(processes):
+            ended = running.get(number)
+            if ended is None or ended.poll() is not None:
+                if ended is not None and ended.returncode == UNUSABLE:
+                    os._exit(UNUSABLE)
+                running[number] = start(about)
+        time.sleep(0.1)
+    for kind in "functions", "objects", "dev":  # functions may still use the objects
+        stop.let_finish([running[number] for number in running if processes[number][0] == kind])
+
+
+def allow_many_connections():
+    """Each call that runs has a connection; many systems allow only 1,024 files unless a process asks for more."""
+    try:
+        import resource
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    except (ImportError, ValueError, OSError):
+        pass  # not every system has this limit, or lets it be raised so far
+
+
+def end_with_input(descriptor=0):
+    """Ends this process when its standard input does, which is when the process that has started it is gone."""
+    def wait():
+        while os.read(descriptor, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
+            pass
+        os._exit(0)
+    threading.Thread(target=wait, daemon=True).start()
+'''
+
+_MODULES["holdfast_worker.tasks"] = 1515, r'''
+"""What a pool sends with the function of a task, and how a worker runs that."""
+# mypy: ignore-errors
+import functools
+import io
+import pickle
+import secrets
+import sys
+import types
+from multiprocessing import managers, pool
+
+from .base import Worker
+from .pickles import Reader, imported
+
+MOST_PROGRAMS = 100  # whose functions a process keeps, if they were sent along
+_initialized = set()
+_counts = {}
+
+
+def initialized(number, initializer, initargs, function, args, named):
+    """Runs a task of a pool that has an initializer."""
+    initialize(_initialized, number, initializer, initargs)
+    return function(*args, **named)
+
+
+def counted(number, most, function, args, named):
+    """Runs a task of a pool that has maxtasksperchild. After so many, another process takes the place of this one."""
+    _counts[number] = _counts.get(number, 0) + 1
+    if _counts[number] >= most:
+        Worker.here.make_room()
+    return function(*args, **named)
+
+
+@functools.lru_cache(maxsize=MOST_PROGRAMS)
+def opened_code(code):
+    """The initializer and the function share their global variables, also from one task to the next.
+
+    @return what was sent, and the pools whose initializers have run there: both are forgotten together"""
+    return imported(code), set()
+
+
+def initialize(done: set, number: str, initializer, initargs: tuple) -> None:
+    if initializer is not None and number not in done:
+        initializer(*initargs)
+        done.add(number)
+
+
+def sent(code, number, initargs, chunk, args, named):
+    """Runs a task whose function, and that of the initializer, were sent along. @param chunk: how map() calls them"""
+    (initializer, function), done = opened_code(code)
+    initialize(done, number, initializer, initargs)
+    return chunk(((function,) + args[0][1:])) if chunk else function(*args, **named)
+
+
+def sent_in_parts(code: bytes, number: str, task: bytes, proxies: list):
+    """Runs a task that has functions or classes of the program anywhere in it; see Parts."""
+    return ready_parts(code, number, task, proxies)()
+
+
+def ready_parts(code: bytes, number: str, task: bytes, proxies: list):
+    things, done = opened_code(code)
+
+    class PartsReader(Reader):
+        def find_class(self, module, name):
+            if (module, name) == ("holdfast_worker", "part"):
+                return lambda is_proxy, place: (proxies if is_proxy else things)[place]
+            return super().find_class(module, name)
+
+    initializer, initargs, function, args, named = PartsReader(io.BytesIO(task)).load()
+
+    def run():
+        initialize(done, number, initializer, initargs)
+        return function(*args, **named)
+    return run
+
+
+def ready(function, args: tuple, named: dict):
+    """Opens the pickles inside a task, and returns what runs it. So a task that lacks something has not begun."""
+    if function is counted:
+        number, most, *task = args
+        args = number, most, ready(*task), (), {}
+    elif function is sent_in_parts:
+        return ready_parts(*args)
+    elif function is sent:
+        opened_code(args[0])  # it is kept
+    return lambda: function(*args, **named)
+
+
+def part(is_proxy: bool, place: int):
+    """Marks what Parts has taken out of a pickle. It is never called."""
+    raise TypeError("only a worker opens this pickle")
+
+
+initialized.__module__ = counted.__module__ = sent.__module__ = "holdfast_worker"
+sent_in_parts.__module__ = part.__module__ = "holdfast_worker"
+
+
+def is_of_program(function):
+    """Whether no other process can import it."""
+    return isinstance(function, (types.FunctionType, type)) and (
+        function.__module__ == "__main__" or "<" in function.__qualname__)
+
+
+class Parts(pickle.Pickler):
+    """Takes a value apart. Functions and classes of the program are code, which a worker keeps. Proxies have to be seen
+    by the host. The rest is data, of which each task gets a copy of its own."""
+
+    def __init__(self, value) -> None:
+        self.data, self.things, self.proxies = io.BytesIO(), [], []
+        super().__init__(self.data, 4)  # the protocol that every worker reads
+        self.dump(value)
+
+    def reducer_override(self, value):
+        is_proxy = isinstance(value, managers.BaseProxy) or hasattr(type(value), "_holdfast_reference")
+        if not is_proxy and not is_of_program(value):
+            return NotImplemented
+        found = self.proxies if is_proxy else self.things
+        found.append(value)
+        return sys.modules["holdfast_worker"].part, (is_proxy, len(found) - 1)
+
+
+class Preparation:
+    """What the workers do beside running a task, as the options of its pool say."""
+
+    def __init__(self, initializer=None, initargs=(), maxtasksperchild=None, by_value=False):
+        """@param by_value: whether functions that workers cannot import are sent along"""
+        if initializer is not None and not callable(initializer):
+            raise TypeError("initializer must be a callable")
+        if maxtasksperchild is not None and (not isinstance(maxtasksperchild, int) or maxtasksperchild <= 0):
+            raise ValueError("maxtasksperchild must be a positive int or None")
+        number = secrets.token_hex(8)
+        self.first = initializer and (number, initializer, tuple(initargs))
+        self.count = maxtasksperchild and (number, maxtasksperchild)
+        self.codes = {}  # by the ids of their functions and classes
+        self.dumps = None
+        if by_value:
+            try:
+                from cloudpickle import dumps
+                self.dumps = dumps
+            except ImportError:
+                pass  # the worker says what to do
+
+    def of(self, function, args, named):
+        """The task with that: a function and its arguments."""
+        alias = sys.modules["holdfast_worker"]  # by which the worker knows the functions of this file
+        number, initializer, initargs = self.first or (None, None, ())
+        chunk = function if function in (pool.mapstar, pool.starmapstar) else None
+        inner = args[0][0] if chunk else function
+        rest = ((None,) + args[0][1:],) if chunk else args
+        if self.dumps and hasattr(alias, "part") and self.needs_parts((initializer, inner), (initargs, rest, named)):
+            parts = Parts((initializer, initargs, function, args, named))
+            code = self.code(tuple(parts.things))
+            function, args, named = alias.sent_in_parts, (code, number, parts.data.getvalue(), parts.proxies), {}
+        elif self.dumps and (is_of_program(inner) or is_of_program(initializer)):  # earlier workers know only this
+            code = self.code((initializer, inner))
+            function, args, named = alias.sent, (code, number, initargs, chunk, rest, named), {}
+        elif self.first:
+            function, args, named = alias.initialized, self.first + (function, args, named), {}
+        if self.count:
+            function, args, named = alias.counted, self.count + (function, args, named), {}
+        return function, args, named
+
+    @staticmethod
+    def needs_parts(functions: tuple, arguments: tuple) -> bool:
+        """Whether a task has more of the program than plain functions to call."""
+        others = [each for each in functions if not isinstance(each, types.FunctionType)]
+        return bool(Parts((others, arguments)).things)
+
+    def code(self, things: tuple) -> bytes:
+        key = tuple(map(id, things))
+        if key not in self.codes:
+            if len(self.codes) >= MOST_PROGRAMS:
+                self.codes.clear()
+            self.codes[key] = things, self.dumps(things)  # while they are kept, nothing else gets their ids
+        return self.codes[key][1]
+'''
+
+
+class _Carried:
+    """Imports those as the package holdfast_worker. The name "workers" stays free for the modules of the program."""
+
+    program = os.path.abspath(__file__)
+
+    def find_spec(self, name: str, *_: object) -> object:
+        return importlib.machinery.ModuleSpec(name, self, is_package="." not in name) if name in _MODULES else None
+
+    def create_module(self, spec: object) -> None:
+        """The usual one will do."""
+
+    def exec_module(self, module: object) -> None:
+        line, source = _MODULES[module.__name__]
+        exec(compile("\n" * (line - 1) + source, self.program, "exec"), vars(module))  # tracebacks show these lines
 
 
 if __package__ == "holdfast":
     from .workers import *
 else:
-    if "holdfast_worker" not in sys.modules:
-        _load_parts()
+    _namesake = sys.modules.pop(__name__) if __name__ == "holdfast_worker" else None  # a copy may have that name
+    sys.meta_path.insert(0, _Carried())
     from holdfast_worker import *
+    if _namesake:
+        sys.modules[__name__] = _namesake
 
 
 def give_up(error: Exception) -> None:

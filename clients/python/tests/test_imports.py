@@ -3,7 +3,6 @@ import ast
 import graphlib
 import importlib
 import importlib.util
-import os
 import pathlib
 import pickle
 import shutil
@@ -15,7 +14,7 @@ from typing import Iterator
 
 import holdfast
 
-from .host import PACKAGES
+from .host import PACKAGES, starts_hosts
 
 ROOT = pathlib.Path(PACKAGES, "holdfast")
 FILES = {".".join(file.relative_to(PACKAGES).with_suffix("").parts).removesuffix(".__init__"): file
@@ -66,15 +65,25 @@ class ImportsTest(unittest.TestCase):
             pickled = b"choldfast_worker\n%s\n" % name
             self.assertIn(pickled, pickle.dumps(pickle.loads(pickled + b"."), 0))
 
-    def test_the_worker_runs_as_a_module_and_as_a_copy(self) -> None:
-        with tempfile.TemporaryDirectory() as directory:
-            def said(*arguments: str, path: str = "") -> str:
-                return subprocess.run([sys.executable, "-S", *arguments, "--help"], cwd=directory, text=True,
-                                      env=dict(os.environ, PYTHONPATH=path), stdout=subprocess.PIPE,
-                                      stderr=subprocess.STDOUT).stdout
-            self.assertIn("--processes", said("-m", "holdfast.worker", path=PACKAGES))
-            shutil.copy(ROOT / "worker.py", directory)
-            self.assertIn("--processes", said("worker.py", path=PACKAGES))
-            self.assertIn("copy that folder", said("worker.py"))
-            shutil.copytree(ROOT / "workers", pathlib.Path(directory, "workers"))
-            self.assertIn("--processes", said("worker.py"))
+    def test_the_worker_as_a_module_is_that_of_the_package(self) -> None:
+        self.assertIs(importlib.import_module("holdfast.workers").Worker,
+                      importlib.import_module("holdfast.worker").Worker)
+        self.assertIn(b"--processes", subprocess.check_output([sys.executable, "-m", "holdfast.worker", "--help"],
+                                                              cwd=PACKAGES))
+
+    @starts_hosts
+    def test_a_lone_copy_of_the_worker_runs_under_any_name(self) -> None:
+        with tempfile.TemporaryDirectory() as directory, holdfast.Manager() as private:
+            shutil.copy(ROOT / "worker.py", pathlib.Path(directory, "holdfast_worker.py"))
+            pathlib.Path(directory, "workers.py").write_text("def share(among):\n    return 6 // among\n")
+            pathlib.Path(directory, "key").write_bytes(private._host.key)
+            alone = [sys.executable, "-E", "-S"]
+            subprocess.run([*alone, "-c", "from holdfast_worker import attach"], cwd=directory, check=True)
+            with subprocess.Popen([*alone, "holdfast_worker.py", "workers", "--at", private._host.python, "--processes",
+                                   "1", "--authkey-file", "key", "--end-with-input"], cwd=directory,
+                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE) as worker:
+                self.assertEqual([b"READY"] * 2, [worker.stdout.readline()[:5] for _ in range(2)])
+                self.assertEqual(3, private.find("workers").call("share", [2]))
+                with self.assertRaises(ZeroDivisionError) as caught:
+                    private.find("workers").call("share", [0])
+                self.assertIn("taker.answer(task, pickle=dumps(run()))", str(caught.exception.__cause__))

@@ -1,5 +1,6 @@
 """The parts of worker.py. They need Python 3.8 or later, and import nothing else of this package, because
-`holdfast worker` brings them along for a Python that lacks the client or has another version of it."""
+worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
+generate.py."""
 # ruff: noqa: F403
 import sys
 

@@ -11,7 +11,8 @@ import time
 from .base import UNUSABLE, say
 
 STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
-PROGRAM = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "worker.py")
+# the file that carries this module, or else that of the package
+PROGRAM = getattr(__spec__.loader, "program", None) or os.path.abspath(os.path.join(__file__, "..", "..", "worker.py"))
 
 
 class Stop:

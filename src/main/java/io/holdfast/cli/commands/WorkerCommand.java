@@ -10,7 +10,9 @@ import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ import picocli.CommandLine.Parameters;
     })
 @ApiStatus.Internal
 public final class WorkerCommand implements CliCommand {
+  private static final String PROGRAM = "worker.py";
   private static final int OLDEST = 8;
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)");
   /** Cleaners of temporary directories delete what nobody has touched for days. */
@@ -130,8 +133,11 @@ public final class WorkerCommand implements CliCommand {
   }
 
   private int work(Terminal terminal, String python, AuthKey key) throws IOException, InterruptedException {
-    try (UnpackedWorker unpacked = new UnpackedWorker()) {
-      ProcessBuilder command = new ProcessBuilder(command(python, unpacked.program(), key))
+    Path directory = Files.createTempDirectory("holdfast-worker");
+    Path program = directory.resolve(PROGRAM);
+    try (InputStream packed = WorkerCommand.class.getResourceAsStream("/io/holdfast/cli/" + PROGRAM)) {
+      Files.copy(packed, program);
+      ProcessBuilder command = new ProcessBuilder(command(python, program, key))
           .directory(terminal.directory().toFile()).redirectOutput(ProcessBuilder.Redirect.INHERIT)
           .redirectError(ProcessBuilder.Redirect.INHERIT)
           .redirectInput(dev ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
@@ -145,9 +151,14 @@ public final class WorkerCommand implements CliCommand {
         }
       });
       while (!workers.waitFor(TOUCH_HOURS, TimeUnit.HOURS)) {
-        unpacked.touch(FileTime.fromMillis(System.currentTimeMillis()));
+        FileTime now = FileTime.fromMillis(System.currentTimeMillis());
+        Files.setLastModifiedTime(program, now);
+        Files.setLastModifiedTime(directory, now);
       }
       return stopped.get() ? ExitCode.OK : workers.exitValue();
+    } finally {
+      Files.deleteIfExists(program);
+      Files.deleteIfExists(directory);
     }
   }
 

@@ -1,0 +1,201 @@
+# generate.py writes holdfast/worker.py from this file and holdfast/workers. Run it after you change either.
+"""Runs your Python classes and functions for the clients of a Holdfast host.
+
+    python3 worker.py staff --at 127.0.0.1:7871 --authkey-file data/authkey
+
+offers the public classes and functions of the module staff: clients of the host create the classes by name. Each object
+has a thread of its own, so its methods run one at a time. With
+
+    python3 worker.py server:Office --at 127.0.0.1:7871 --authkey-file data/authkey
+
+the worker offers what the manager class Office of the module server has registered; its objects run as in CPython's own
+manager server. Either way the worker also runs the tasks of every m.Pool() of the host, and the actions of barriers.
+It runs the actors of the module, too: the classes that extend holdfast.Actor.
+
+This one file needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it
+asks the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
+"""
+# mypy: ignore-errors
+# ruff: noqa: F403, F405
+import argparse
+import importlib
+import importlib.machinery
+import os
+import pickle
+import queue
+import signal
+import sys
+import threading
+import traceback
+
+
+# The modules of the folder workers: the line of this file at which each begins, and its source.
+_MODULES = {}
+
+
+class _Carried:
+    """Imports those as the package holdfast_worker. The name "workers" stays free for the modules of the program."""
+
+    program = os.path.abspath(__file__)
+
+    def find_spec(self, name: str, *_: object) -> object:
+        return importlib.machinery.ModuleSpec(name, self, is_package="." not in name) if name in _MODULES else None
+
+    def create_module(self, spec: object) -> None:
+        """The usual one will do."""
+
+    def exec_module(self, module: object) -> None:
+        line, source = _MODULES[module.__name__]
+        exec(compile("\n" * (line - 1) + source, self.program, "exec"), vars(module))  # tracebacks show these lines
+
+
+if __package__ == "holdfast":
+    from .workers import *
+else:
+    _namesake = sys.modules.pop(__name__) if __name__ == "holdfast_worker" else None  # a copy may have that name
+    sys.meta_path.insert(0, _Carried())
+    from holdfast_worker import *
+    if _namesake:
+        sys.modules[__name__] = _namesake
+
+
+def give_up(error: Exception) -> None:
+    os._exit(UNUSABLE)
+
+
+def start_actors(spec: str, name: str, host: Host, user, failed=give_up):
+    """The worker for the actors of the module, when it is attached; None if there are none."""
+    module, actors = spec.partition(":")[0], None
+    try:
+        if "holdfast.actors" in sys.modules:
+            actors = importlib.import_module("holdfast.actor_worker").of_module(module, name, host, user)
+        if actors is not None:
+            actors.start()
+        elif user:
+            raise ValueError("with --user it runs only actors, and no class of %s extends holdfast.Actor" % module)
+    except Exception as error:
+        say("holdfast worker %s ends: %s: %s" % (name, type(error).__name__, error))
+        failed(error)
+    return actors
+
+
+def run_as_user(actors, name: str) -> None:
+    """Only the bridge has users, and only actors are served there."""
+    stops = queue.SimpleQueue()
+    handle_here(signal.SIGTERM, lambda: stops.put(None))
+    say("READY " + name, to=1)
+    stops.get()
+    actors.leave()
+    sys.stdout.flush()
+    os._exit(0)
+
+
+def run_for_development(about: tuple, name: str) -> None:
+    """What started() spreads over several processes."""
+    _, spec, _, at, authkey, _, user = about
+    take_terminal(int(sys.argv.pop()))
+    host, sources = Host(at, authkey), Sources()
+    try:
+        registry, classes, alone, functions = code_of(host, spec)
+    except Exception as error:
+        traceback.print_exc()
+        sources.await_fix(error)
+    sources.look()
+    show_logs(getattr(sys.modules.get("holdfast.actors"), "log_filter", None))
+    actors = start_actors(spec, name, host, user, sources.await_fix)
+    if user:
+        sources.finish = actors.leave
+        run_as_user(actors, name)
+    worker = OneProcess(Objects(host, name, registry, classes, alone), functions)
+    worker.objects.actors, sources.finish = actors, worker.finish
+    threading.Thread(target=lend, args=(worker, lambda: start(("functions",) + about[1:])), daemon=True).start()
+    worker.leave_on_signal()
+    worker.run(lambda: say("READY " + name, to=1))
+
+
+def started():
+    """The main function of a process that supervise() has started."""
+    about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
+    handle_here(signal.SIGINT, lambda: None)  # Ctrl-C ends the parent, and that ends this process
+    end_with_input(take_input())
+    allow_many_connections()
+    name = "%s-%d" % (title, os.getpid())
+    sys.modules["__main__"] = Script("__main__")
+    if kind == "dev":
+        run_for_development(about, name)
+    skip_breakpoints()
+    try:
+        host = Host(at, authkey)
+        registry, classes, alone, functions = code_of(host, spec) if spec else ({}, {}, (), {})
+    except Exception:
+        traceback.print_exc()
+        os._exit(UNUSABLE)
+    if user:
+        run_as_user(start_actors(spec, name, host, user), name)
+    elif kind == "objects":
+        worker = Objects(host, name, registry, classes, alone)
+        worker.actors = start_actors(spec, name, host, None)
+    else:
+        worker = Functions(host, name, functions)
+        threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
+    worker.leave_on_signal()
+    worker.run(lambda: say("READY " + name, to=1))
+
+
+def attach(manager, at, processes=None):
+    """Serves what a manager has registered, in place of manager.get_server().serve_forever().
+
+    Pools run their tasks in so many other processes; None means one for each processor."""
+    name, authkey = type(manager).__name__, trimmed(bytes(manager._authkey))
+    functions = ("functions", None, name, at, authkey, sys.path, None)
+    threading.Thread(target=supervise, args=([functions] * (processes or os.cpu_count()),), daemon=True).start()
+    registry, classes = of_manager(type(manager))
+    host = Host(at, authkey)
+    Objects(host, "%s-%d" % (name, os.getpid()), with_pool(host, registry), classes, ()).run(lambda: None)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("code", metavar="MODULE[:MANAGER]", help="what to offer")
+    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871)")
+    parser.add_argument("--user", metavar="NAME", help="run only the actors, with the permissions of this user; then "
+                        "--at is the bridge, and the key is the user's")
+    parser.add_argument("--authkey-file", metavar="FILE",
+                        help="the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey)")
+    parser.add_argument("--name", help="as others see these workers (default: the code)")
+    parser.add_argument("--processes", metavar="N", type=int,
+                        help="how many run functions, and how many have objects (default: one for each processor)")
+    parser.add_argument("--grace", metavar="SECONDS", type=float, default=30,
+                        help="how long calls may still run after SIGTERM or Ctrl-C (default: %(default)s)")
+    parser.add_argument("--dev", action="store_true", help="run everything in one process that has the terminal for "
+                        "breakpoint(), shows logs, and reloads when a source file changes")
+    parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end
+        parser.exit(UNUSABLE, "holdfast worker: this is Python %d.%d; use 3.8 or later\n" % sys.version_info[:2])
+    if options.dev and (options.processes is not None or os.name != "posix"):
+        parser.error("--dev has one process, and needs Linux or macOS; leave out --processes, or --dev")
+    try:
+        authkey = key_of(options.authkey_file)
+    except OSError as error:
+        parser.error("--authkey-file: %s" % error)
+    if options.end_with_input:
+        (end_with_parent if options.dev else end_with_input)()
+    path = [os.getcwd()] + sys.path[1:]
+    module = options.code.split(":")[0].split(".")[0]
+    if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
+        parser.exit(UNUSABLE, "holdfast worker: there is no module '%s' in this directory or on the PYTHONPATH\n"
+                    % module)
+    at = options.at or ("127.0.0.1:7870" if options.user else "127.0.0.1:7871")
+    about = (options.code, options.name or options.code, at, authkey, path, options.user)
+    # what a manager class returns may be one object for all clients, so one process has it
+    count = os.cpu_count() if options.processes is None else options.processes
+    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if options.user else count)
+    supervise([(kind,) + about for kind in (["dev"] if options.dev else kinds)],
+              Stop(options.grace, options.end_with_input))
+
+
+if __name__ == "__main__":
+    if sys.argv[1:2] == [STARTED]:
+        started()
+    main()
