@@ -108,19 +108,39 @@ class TypesTest(HolderCase):
         self.assert_read(Event, {"__type__": "Cancelled", "value": paid}, Cancelled(DAY))
         self.assert_read(Union[Price, Paid, str], paid, Paid(DAY))
         self.assert_read(Union[Literal["never"], date], "2026-01-01", DAY)
-        for hint, data, why in ((Event, paid, "fits several of Paid . Cancelled"), (Event, {}, "fits none"),
-                                (Event, {"__type__": "Price", "value": 1}, "name 'Price'"),
-                                (Price, {"amount": 1, "tax": 1}, "lose the attribute 'tax'")):
-            self.assertRaisesRegex(TypeError, why, self.assert_read, hint, data, None)
+
+    def test_an_argument_that_does_not_fit_stays_plain_data_as_in_0_3(self) -> None:
+        for hint, data in ((Event, {"day": "2026-01-01"}), (Event, {}), (Event, {"__type__": "Price", "value": 1}),
+                           (Price, {"amount": 1, "tax": 1}), (Price, "cheap"), (OrderId, "o-1"), (Path, ["a"]),
+                           (deque[str], "abc"), (Counter[str], ["ab"]), (Row, {"paid": True}), (list[Pair], [1])):
+            with self.subTest(hint=hint, data=data):
+                kit = holdfast.ActorKit(holder(hint), 1)
+                kit.actor.keep(data)
+                kit.actor.pass_on("done")
+                self.assert_same(data, kit.advance(0).other(type(kit.state), "second").kept())
+        with self.assertLogs("holdfast") as logs:
+            self.assert_read(Union[Paid, Cancelled, int], {"day": "2026-01-01"}, {"day": "2026-01-01"})
+        self.assertRegex(logs.output[0], "stays plain data.*fits several of Paid . Cancelled")
+
+    def test_stored_data_stays_plain_if_a_conversion_would_fail_or_change_it(self) -> None:
+        for hint, *stored in ((Path, "", "a//b/", "http://a", 1), (Fraction, 0.1, "0.50"), (complex, 1), (range, [1]),
+                              (Pair, (1, 2), [1], {"left": 1}), (deque[int], "ab", (1,), {"items": [1], "maxlen": 0}),
+                              (Counter[str], ["ab"]), (OrderedDict[str, int], [["a", 1]]), (Box[int], {"more": 1}),
+                              (OrderId, "o-1", "0" * 32), (NewType("Ids", list[Decimal]), [1.5], ["x"]),
+                              (Row, {"paid": {"day": "soon"}}), (Final[Size], "big", 3),
+                              (Event, {"day": "2026-01-01"}, {"__type__": "Sent", "value": 1}),
+                              (Union[Decimal, Paid], 1.5), (dict[Path, Path], {"a/": "./b"})):
+            for data in stored:
+                with self.subTest(hint=hint, data=data):
+                    self.assert_same(data, self.after_change(Any, data, hint))
+                    self.assert_same(data, self.after_change(hint, data, Any))
 
     def test_what_would_come_back_as_something_else_is_refused(self) -> None:
-        self.assert_refused(Event, {"day": "2026-01-01"}, "fits several")
-        self.assert_refused(Union[Paid, dict], {"__type__": "Paid", "value": 1}, "which a union uses")
         self.assert_refused(Union[Box[Paid], Box[int]], Box([1]), "exactly one member")
         self.assert_refused(typing.Iterable[Paid], {Paid(DAY)}, "another collection")
         self.assert_refused(defaultdict[str, int], defaultdict(lambda: 5), "another factory")
         self.assert_refused(OrderedDict, type("Cache", (OrderedDict,), {})(), "says OrderedDict")
-        self.assert_refused(Price, "cheap", "is no Price")
+        self.assert_refused(Price, [DAY], "says Price")
         self.assert_refused(Event, threading.Lock(), "it has a lock")
         ring: Any = Box([])
         ring.items.append(deque([ring]))
@@ -128,9 +148,9 @@ class TypesTest(HolderCase):
 
     def test_states_of_earlier_annotations_and_releases_are_read(self) -> None:
         self.assert_same(Paid(DAY), self.after_change(Paid, Paid(DAY), Union[Paid, Price]))
-        self.assertRaisesRegex(holdfast.Unavailable, "fits several", self.after_change, Paid, Paid(DAY), Event)
         for data, hint, value in (("1", Union[str, Decimal], "1"), ({"a": 1}, Event, {"a": 1}),
-                                  ((1, 2), Pair, Pair(1, 2)), ([1], deque[int], deque([1])), ([1], set[int], [1]),
+                                  ([1], deque[int], deque([1])), ([1], set[int], [1]),
+                                  ([{"left": 1, "right": 2}] * 2, set[Pair], [Pair(1, 2)] * 2),
                                   ({"more": [1]}, Row, {"more": [1]}), ("a", Path, Path("a"))):
             self.assert_same(value, self.after_change(Any, data, hint))
 

@@ -55,9 +55,18 @@ class PydanticTest(HolderCase):
     def test_data_is_validated(self) -> None:
         self.assert_read(Line, {"SKU": "tea", "price": "1.10"}, LINE)
         self.assert_read(Union[Order, Line], {"SKU": "tea", "price": Decimal("1.10")}, LINE)
-        with self.assertRaisesRegex(TypeError, "cannot take .* price: Input should be greater than 0") as caught:
-            self.assert_read(Line, {"SKU": "tea", "price": -4711}, None)
-        self.assertNotIn("4711", str(caught.exception))
+        offer, data = create_model("Offer", __base__=Line), {"SKU": "tea", "price": -4711}
+        with self.assertLogs("holdfast") as logs:
+            self.assert_read(offer, data, data)
+        self.assertRegex(logs.output[0], "stays plain data.* price: Input should be greater than 0")
+        self.assertNotIn("4711", logs.output[0])
+
+    def test_a_dict_of_0_3_stays_if_its_model_would_lose_or_change_a_part(self) -> None:
+        for hint, data in ((Line, {}), (Line, {"SKU": "tea", "price": 1.5}), (Line, {"SKU": "tea", "more": 1}),
+                           (Login, {"password": "sesame"}), (Names, ("a",)), (HttpUrl, "https://SHOP.example")):
+            self.assert_same(data, self.after_change(object, data, hint))
+        tags = create_model("Tags", tags=(set[int], ...))
+        self.assertEqual(tags(tags={1, 2}), self.after_change(object, {"tags": [2, 1]}, tags))
 
     def test_what_its_json_would_lose_is_refused(self) -> None:
         self.assertNotIn("sesame", self.assert_refused(Login, Login(password="sesame"), "a secret"))
@@ -67,8 +76,8 @@ class PydanticTest(HolderCase):
     def test_a_model_may_gain_fields_but_loses_none(self) -> None:
         more = create_model("Line", __base__=Line, count=(int, 1))
         self.assertEqual(1, self.after_change(Line, LINE, more).count)
-        self.assertRaisesRegex(holdfast.Unavailable, "lose the attribute 'count'", self.after_change, Page[more],
-                               Page[more](items=[more(SKU="tea")]), LinePage)
+        self.assertEqual({"items": [{"SKU": "tea", "price": "1", "count": 1}]},
+                         self.after_change(Page[more], Page[more](items=[more(SKU="tea")]), LinePage))
 
     def test_a_waiting_message_fits_the_next_version(self) -> None:
         data = pickle.dumps(LinePage(items=[LINE]))

@@ -25,7 +25,7 @@ class Form(NamedTuple):
     write: Step
     read: Step
     is_shared: bool = False  # every client opens the class itself, so calls need no conversion
-    is_lenient: bool = False  # it takes subclasses, and plain data: earlier releases took only that for this annotation
+    is_lenient: bool = False  # it takes subclasses
     load: Optional[Step] = None  # reads a state. If there is one, `read` is for calls, and gets their instances, too
 
 
@@ -58,10 +58,10 @@ def library_form(kind: Any, inner: Tuple[Any, ...], are_shared: Callable[[], boo
     entries = types.GenericAlias(dict, (inner[0], Any if kind is collections.Counter else inner[-1]))
     if kind is collections.Counter or kind is collections.OrderedDict:
         return form(lambda value, write: write(dict(value), entries),
-                    lambda data, read: kind(dict(read(data, entries))), are_shared())
+                    lambda data, read: kind({**read(data, entries)}), are_shared())
     if kind is collections.defaultdict:
         return form(lambda value, write: write(_of_defaultdict(value, inner[-1]), entries),
-                    lambda data, read: kind(_factory(inner[-1]), read(data, entries)), are_shared())
+                    lambda data, read: kind(_factory(inner[-1]), {**read(data, entries)}), are_shared())
     if issubclass(kind, tuple) and hasattr(kind, "_fields"):
         return form(lambda value, write: _by_name(kind, value._asdict(), write),
                     lambda data, read: _named_tuple(kind, data, read), False)
@@ -73,6 +73,21 @@ def library_form(kind: Any, inner: Tuple[Any, ...], are_shared: Callable[[], boo
 
 def mismatch(value: Any, kind: Any) -> TypeError:
     return TypeError("it has a %s where its annotation says %s; convert it" % (type(value).__name__, kind.__name__))
+
+
+def lost(data: Any, kept: Any, where: str = "its value") -> Optional[str]:
+    """Names a part of the first that the second lacks, or has in another form. A list may be a set, in any order."""
+    if data is kept:
+        return None
+    if type(data) is dict and type(kept) is dict:
+        names = ((key, "the attribute '%s'" % (key,)) for key in data)
+        return next(filter(None, (lost(data[key], kept[key], name) if key in kept else name
+                                  for key, name in names)), None)
+    if type(data) is list and type(kept) is list and len(data) == len(kept):
+        def first(one: Any, other: Any) -> Optional[str]:
+            return next(filter(None, (lost(a, b, where) for a, b in zip(one, other))), None)
+        return first(data, kept) and first(sorted(data, key=repr), sorted(kept, key=repr))
+    return None if _are_alike(data, kept) or data != data and kept != kept else where
 
 
 def _is_number(kind: Any) -> bool:
@@ -90,8 +105,11 @@ def _of_deque(value: Any, items: Any) -> Any:
 
 
 def _deque(data: Any, read: Callable[[Any], Any]) -> Any:
-    return collections.deque(read(data["items"]), data["maxlen"]) if type(data) is dict else collections.deque(
-        read(data))
+    if type(data) is dict and data.keys() == {"items", "maxlen"} and len(data["items"]) <= data["maxlen"]:
+        return collections.deque(read(data["items"]), data["maxlen"])
+    if type(data) not in (list, tuple):
+        raise TypeError("a deque is made of a list, or of a dict with items and maxlen")
+    return collections.deque(read(data))
 
 
 def _factory(hint: Any) -> Any:

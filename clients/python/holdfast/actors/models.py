@@ -3,7 +3,7 @@ import importlib
 import inspect
 from typing import Any, Optional
 
-from .forms import Convert, Form
+from .forms import Convert, Form, lost
 from .pickles import StandIn
 
 
@@ -44,11 +44,11 @@ class _Model:
         return data if is_whole else self._validated(_parts(data) if isinstance(data, self._kind) else data)
 
     def load(self, data: Any, _: Convert) -> Any:
-        """By default a model ignores what it does not know, such as a field of its next version."""
+        """By default a model ignores what it does not know, such as a field of its next version. It also coerces."""
         value = self._validated(data)
-        lost = _lost(data, self._dumped(value, True))
-        if lost and _lost(data, self._dumped(value, False)):
-            raise TypeError("%s would lose the attribute '%s'" % (self._kind.__name__, lost))
+        part = lost(data, self.write(value, _))
+        if part and lost(data, self._dumped(value, False)):
+            raise TypeError("%s would lose or change %s" % (self._kind.__name__, part))
         return value
 
     def _dumped(self, value: Any, by_alias: bool) -> Any:
@@ -67,13 +67,3 @@ def _parts(value: Any) -> Any:
     if isinstance(value, StandIn):
         return value.args[0] if value.args else value.state.get("__dict__", value.state)
     return {**value.__getstate__()["__dict__"], **(value.__pydantic_extra__ or {})}
-
-
-def _lost(data: Any, kept: Any) -> Optional[str]:
-    """A key that only the first has."""
-    if type(data) is dict and type(kept) is dict:
-        return next(filter(None, (_lost(each, kept[key]) if key in kept else str(key)
-                                  for key, each in data.items())), None)
-    if type(data) is list and type(kept) is list and len(data) == len(kept):
-        return next(filter(None, map(_lost, data, kept)), None)
-    return None

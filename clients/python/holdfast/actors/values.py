@@ -12,9 +12,10 @@ import sys
 import types
 import typing
 import uuid
-from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
+from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVar
 
-from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, mismatch, plain_number
+from ..outages import tell
+from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, lost, mismatch, plain_number
 from .forms import registered, registered_form
 from .models import model_form
 from .pickles import StandIn
@@ -27,6 +28,8 @@ _MICROSECOND = datetime.timedelta(microseconds=1)
 _QUALIFIERS = ("Final", "Required", "NotRequired", "ReadOnly")
 _SETS: Dict[Any, Any] = {set: set, frozenset: frozenset, collections.abc.Set: set, collections.abc.MutableSet: set}
 _DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
+_SCALARS = (decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, datetime.time, datetime.timedelta)
+_warned: Set[Any] = set()  # annotations
 TAG = "__type__"  # says which member of a union a value is
 
 
@@ -43,7 +46,7 @@ def register_conversion(kind: Type[T], to_data: Callable[[T], Any], from_data: C
         raise TypeError("register_conversion takes a class that is not plain data, and two functions; not %r"
                         % ((kind, to_data, from_data),))
     registered[kind] = registered_form(kind, to_data, from_data)
-    for each in _meaning, converts:
+    for each in _meaning, converts, _ignored:
         each.cache_clear()  # type: ignore[union-attr]
 
 
@@ -126,6 +129,31 @@ def converts(hint: Any) -> bool:
 
 
 @cached
+def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
+    """Version 0.3 took any plain data for most annotations, so there it stays if it does not fit.
+
+    @return the annotations that its items had then; None if the data must fit"""
+    inner, origin = tuple(each for each in typing.get_args(hint) if each is not Ellipsis), typing.get_origin(hint)
+    if origin in _UNIONS:
+        others = [each for each in inner if each is not type(None)]
+        if len(others) == 1:
+            return _ignored(others[0])
+        inner = ()
+    form, outer, _ = _meaning(hint)
+    must_fit = outer is (origin or hint) if form is None else form.kind in registered or not origin and (
+        hint in _SCALARS or isinstance(hint, enum.EnumMeta) or dataclasses.is_dataclass(hint))
+    return None if must_fit or not converts(hint) else inner or (Any,)
+
+
+def _warn_of_plain(hint: Any, error: Exception) -> None:
+    if hint not in _warned:
+        _warned.add(hint)
+        why = error if type(error) is TypeError else type(error).__name__  # the text of others may show the data
+        tell("a value of an actor stays plain data, because it does not fit %s (%s). Pass data that fits, or convert "
+             "the state in upgrade()", hint, why)
+
+
+@cached
 def attributes(kind: Any) -> Dict[str, Any]:
     """The annotations of what is stored of an actor or a dataclass, by name."""
     hints = typing.get_type_hints(kind)
@@ -144,6 +172,18 @@ class Writer:
 
     def write(self, value: Any, hint: Any) -> Any:
         """@raises TypeError: if the data would not become the same value again"""
+        try:
+            return self._written(value, hint)
+        except TypeError as error:
+            inner = _ignored(hint)
+            if inner is None or not _is_data(value):
+                raise
+            try:
+                return self._plain(value, None, inner)
+            except TypeError:
+                raise error from None
+
+    def _written(self, value: Any, hint: Any) -> Any:
         form, outer, inner = _meaning(hint)
         if self._depth > DEEPEST:
             raise TypeError("it contains itself, or is nested more than %d deep; flatten it" % DEEPEST)
@@ -157,7 +197,7 @@ class Writer:
         try:
             if form is None:
                 return self._plain(value, outer, inner)
-            if form.is_lenient and _is_data(value):
+            if form.kind in registered and _is_data(value):
                 return _readable(self._plain(value, outer, inner), hint, outer)
             if not (isinstance(value, form.kind) if form.is_lenient else value.__class__ == form.kind):
                 raise mismatch(value, form.kind)
@@ -217,9 +257,6 @@ class _Union:
             plain = Writer().write(value, Any)
         except TypeError as error:
             return self._tagged(value, write, error)
-        if _is_tagged(plain):
-            raise TypeError("it has a dict with the keys '%s' and 'value', which a union uses; rename one" % TAG)
-        self.load(plain, from_state)
         return write(plain, Any)
 
     def _tagged(self, value: Any, write: Convert, error: TypeError) -> Any:
@@ -245,13 +282,14 @@ class _Union:
 
     def read(self, data: Any, read: Convert, is_stored: bool = False) -> Any:
         """Other languages may leave out the name, and so has a state from before its annotation became a union."""
+        as_member: Convert = functools.partial(_loaded, is_exact=not _is_tagged(data)) if is_stored else _received
         if _is_tagged(data):
-            return read(data["value"], self._named(data[TAG]))
+            return as_member(data["value"], self._named(data[TAG]))
         if not _is_data(data) and not isinstance(data, StandIn):
             return read(data, next((each for _, each in self._members if _meaning(each)[1] is type(data)), Any))
         if any(not converts(each) and _is_of(data, each) for _, each in self._members):
             return read(data, Any)
-        fits = {name: value for name, member in self._members for value in _attempt(data, member, read)}
+        fits = {name: value for name, member in self._members for value in _attempt(data, member, as_member)}
         if any(type(value) is type(data) and value == data for value in fits.values()):
             return read(data, Any)
         if len(fits) == 1:
@@ -295,14 +333,46 @@ def is_mutable(value: Any) -> bool:
     return options is not None and not options.frozen and not isinstance(value, enum.Enum)
 
 
-def from_state(data: Any, hint: Any) -> Any:
-    """The value of stored data. It shares no collection with the data."""
+def from_state(data: Any, hint: Any, is_exact: bool = False) -> Any:
+    """The value of stored data. It shares no collection with the data.
+
+    @param is_exact: whether to refuse a conversion after which other data would be stored"""
+    inner = _ignored(hint)
+    try:
+        return _loaded(data, hint, is_exact or inner is not None)
+    except Exception as error:  # whatever the class does
+        if inner is None or not _is_data(data):
+            raise
+        try:
+            plain = data if type(data) in PLAIN else _each(data, inner, from_state)
+        except Exception:
+            raise error from None
+        _warn_of_plain(hint, error)
+        return plain
+
+
+def _loaded(data: Any, hint: Any, is_exact: bool) -> Any:
     form, outer, inner = _meaning(hint)
-    if form is None or data is None:
-        return data if type(data) in PLAIN or not _is_data(data) else _items(data, outer, inner, from_state)
+    if data is None or form is None and (type(data) in PLAIN or not _is_data(data)):
+        return data
+    # 0.3 converted the items of the standard library's collections, too
+    read = _exactly if is_exact and getattr(outer, "__module__", "") != "collections" else from_state
+    if form is None:
+        return _items(data, outer, inner, read)
     if not _is_data(data) and form.kind is not None and isinstance(data, form.kind):  # upgrade() may make it
         return copy.deepcopy(data)
-    return (form.load or form.read)(data, from_state)
+    if is_exact and form.kind and not form.load and form.kind not in registered and not issubclass(form.kind, dict):
+        if lost(data, form.write(form.read(data, _unconverted), _unconverted)):  # its parts are checked by `read`
+            raise TypeError("a %s would be stored as other data" % form.kind.__name__)
+    return (form.load or form.read)(data, read)
+
+
+def _exactly(data: Any, hint: Any) -> Any:
+    return from_state(data, hint, True)
+
+
+def _unconverted(data: Any, _: Any) -> Any:
+    return data
 
 
 def to_call(value: Any, hint: Any, can_be_pickled: bool = False) -> Any:
@@ -321,6 +391,16 @@ def to_call(value: Any, hint: Any, can_be_pickled: bool = False) -> Any:
 
 def from_call(data: Any, hint: Any) -> Any:
     """The value of an argument or result. Other languages send data, and Python may send the instance itself."""
+    try:
+        return _received(data, hint)
+    except Exception as error:  # whatever the class does
+        if _ignored(hint) is None or StandIn.within(data):
+            raise
+        _warn_of_plain(hint, error)
+        return data
+
+
+def _received(data: Any, hint: Any) -> Any:
     if data is None or not converts(hint):
         return data
     form, outer, inner = _meaning(hint)
@@ -449,6 +529,8 @@ def _items(data: Any, outer: Any, inner: Tuple[Any, ...], read: Convert) -> Any:
     if type(data) is list and (outer in _SETS or outer in _DICTS) and converts(inner[0]) and (
             type(_collected(set, data)) is list):
         if outer in _SETS:
-            return _collected(_SETS[outer], _each(data, inner, read))
+            items = _each(data, inner, read)
+            collected = _collected(_SETS[outer], items)
+            return collected if len(collected) == len(items) or read is from_call else items  # 0.3 stored any list
         return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
     return _each(data, inner, read)
