@@ -1,5 +1,6 @@
 """One connection for all tasks of an event loop."""
 import asyncio
+import contextlib
 import random
 import time
 from collections import deque
@@ -168,6 +169,21 @@ class Connection:
             self.backlog.append(call)
         else:
             self._start(call)
+
+    def planned(self, op: str, args: Any) -> List[str]:
+        """For a call of a schedule: the objects of its jobs that the program has only asked for so far."""
+        if op == "batch":
+            return [name for each in args[0] for name in self.planned(each.get("op"), each.get("args", ()))]
+        job = args[2] if op in ("at", "after", "every", "cron") and len(args) > 2 else None
+        name = job.get("object") if isinstance(job, dict) else None
+        return [name] if isinstance(name, str) and name in self.unmade else []
+
+    async def make(self, names: List[str]) -> None:
+        """A job names its object, so that must be there."""
+        for name in names:
+            if name in self.unmade:
+                with contextlib.suppress(HoldfastError):  # the program may call an object that only others may make
+                    await self.unmade[name]()
 
     def go_on(self) -> None:
         """Sends the calls that the host has room for now."""

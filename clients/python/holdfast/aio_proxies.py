@@ -1,7 +1,6 @@
 """The proxies of all types for asyncio. They have every operation of their type, as a coroutine."""
 # mypy: disable-error-code="no-any-return"
 import asyncio
-import contextlib
 import itertools
 import time
 import weakref
@@ -13,7 +12,6 @@ from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
-from .errors import HoldfastError
 from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
@@ -387,11 +385,7 @@ class Schedule(operations.ScheduleOperations):
     __slots__ = ()
 
     async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
-        """A job names its object. If the program has only asked for that so far, it is made first."""
-        name = args[2].get("object") if op in ("at", "after", "every", "cron") and isinstance(args[2], dict) else None
-        if isinstance(name, str) and name in self._line.unmade:
-            with contextlib.suppress(HoldfastError):  # the program may call an object that only others may make
-                await self._line.unmade[name]()
+        await self._line.make(self._line.planned(op, args))
         return await super()._run(op, rest, args, tries)
 
 

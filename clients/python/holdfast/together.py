@@ -127,8 +127,10 @@ class Together:
 
     async def __aexit__(self, *error: Any) -> None:
         while error[0] is None and self.calls:
-            for proxy in self._objects:
+            for proxy, call in zip(self._objects, self.calls):
                 await proxy  # which finds the object, if nobody has used it yet
+                if proxy._at.type == "schedule":
+                    await proxy._line.make(proxy._line.planned(call["op"], call["args"]))
             lives = self._lives()
             try:
                 return self._ran(await self._host.batch(self._named(lives)))

@@ -40,6 +40,19 @@ class TimesTest(unittest.TestCase):
                 await (await m.find("only-asked-for")).drop()
         asyncio.run(plan())
 
+    def test_so_does_a_job_of_a_batch(self) -> None:
+        async def plan() -> None:
+            async with aio.Manager(HOST, KEY) as m:
+                plans = m.Schedule()
+                for name, batch in ("asked-for-one", aio.batch(plans)), ("asked-for-several", m.batch()):
+                    m.named(name).Queue()
+                    async with batch as together:
+                        planning = together if name.endswith("one") else together(plans)
+                        planning.after(name, 0, {"object": name, "op": "put", "args": ["report"]})
+                    self.assertEqual("report", await (await m.find(name)).get(timeout=30))
+                    await (await m.find(name)).drop()
+        asyncio.run(plan())
+
     def test_a_time_to_live_comes_back_in_seconds_however_it_was_given(self) -> None:
         entries = self.m.dict(lasting=1)
         for ttl in (3_600, HOUR, datetime.now() + HOUR, datetime.now(timezone(5 * HOUR)) + HOUR):
