@@ -86,6 +86,7 @@ class PlantedBugsTest {
     WithBug(Path classes) throws IOException {
       super(new URL[] {classes.toUri().toURL(), placeOf(Host.class), placeOf(RandomRun.class)},
           PlantedBugsTest.class.getClassLoader());
+      setDefaultAssertionStatus(true); // Maven turns them on only for its own class loader
     }
 
     private static URL placeOf(Class<?> type) {

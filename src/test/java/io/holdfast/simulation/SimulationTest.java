@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.session.Session;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -45,6 +46,11 @@ class SimulationTest {
       }
     }
     assertThat(findings).isEmpty();
+  }
+
+  @Test
+  void assertionsAreOn() {
+    assertThat(Session.class.desiredAssertionStatus()).isTrue();
   }
 
   @Test
