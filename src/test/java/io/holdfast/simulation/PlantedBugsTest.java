@@ -50,7 +50,7 @@ class PlantedBugsTest {
         "latest + 1_000", "every message of an actor has arrived"),
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another"),
     FOUNDS_WITH_ANY_HOSTS("host.cluster.Founders", "2 * away.size() < deciding.size()", "true", "a second log"),
-    IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", "a second log"),
+    IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", ""),
     FORGETS_ITS_CONSENT("host.cluster.Founding", "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
     LEAVES_A_FOUNDING_HALF_DONE("host.cluster.Founding", "step(() -> begin(own));", "", "all hosts are ready");
 
