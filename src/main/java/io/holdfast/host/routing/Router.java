@@ -234,8 +234,8 @@ public final class Router implements Routes {
         ? ledgers.of(partitionOf(call)).orElse(null) : null;
     boolean isRepeated = ledger != null && ledger.hasDropped(call.caller()) && directory.tryTake(call);
     if (isRepeated) {
-      ledger.whenDropIsKept(call.caller()).onSuccess(durable -> call.succeed(Value.none()))
-          .onFailure(e -> call.fail(Call.errorOf(e)));
+      ledger.whenDropIsKept(call.caller()).compose(kept -> objects.whenGone(call.target().name()))
+          .onSuccess(durable -> call.succeed(Value.none())).onFailure(e -> call.fail(Call.errorOf(e)));
     }
     return isRepeated;
   }

@@ -7,14 +7,19 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Calls that wait until their session is looked up, and those that must not overtake them. Thread-safe. */
 final class DelayedCalls {
+  /** A lookup may wait for a leader, and callers on the event bus have no limit of their own. */
+  static final int MOST = 100_000;
+
   private final Scheduler clock;
   private final Function<String, Future<?>> lookUp;
   private final Map<String, Queue<Consumer<Throwable>>> bySession = new ConcurrentHashMap<>();
+  private final AtomicInteger count = new AtomicInteger();
 
   /** @param lookUp runs and completes on the core's thread */
   DelayedCalls(Scheduler clock, Function<String, Future<?>> lookUp) {
@@ -26,8 +31,15 @@ final class DelayedCalls {
     return bySession.containsKey(session);
   }
 
-  /** @param call gets the failure of the lookup, or null */
-  void add(String session, Consumer<Throwable> call) {
+  /**
+   * @param call gets the failure of the lookup, or null
+   * @return false if too many wait
+   */
+  boolean add(String session, Consumer<Throwable> call) {
+    if (count.incrementAndGet() > MOST) {
+      count.decrementAndGet();
+      return false;
+    }
     Queue<Consumer<Throwable>> first = new ConcurrentLinkedQueue<>(List.of(call));
     Queue<Consumer<Throwable>> all = bySession.merge(session, first, (earlier, more) -> {
       earlier.add(call);
@@ -36,6 +48,7 @@ final class DelayedCalls {
     if (all == first) {
       release(session);
     }
+    return true;
   }
 
   private void release(String session) {
@@ -43,6 +56,7 @@ final class DelayedCalls {
       Queue<Consumer<Throwable>> calls = bySession.get(session);
       try {
         for (int left = calls.size(); left > 0; left--) {
+          count.decrementAndGet();
           calls.remove().accept(answer.cause());
         }
       } finally { // else one defect would hold up all later calls

@@ -2,6 +2,7 @@ package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.Scheduler;
@@ -295,7 +296,7 @@ public final class Ledger implements SessionLedger {
     return registry.drops(caller.session()).contains(caller.callId());
   }
 
-  /** Completes when that is durable. Without partitions, {@link OnceCalls} has the drops of this term. */
+  /** Completes when that is durable. A log without partitions has no record for that: wait for the object's end. */
   public Future<Void> whenDropIsKept(Caller caller) {
     return messenger.partitions() > 1 ? append(new SessionFloor(caller.session(), caller.firstOpen()))
         : Future.succeededFuture();
@@ -318,8 +319,9 @@ public final class Ledger implements SessionLedger {
     Session session = borrow(id);
     if (session != null && !delayed.has(id)) {
       admit(session, call, next);
-    } else {
-      delayed.add(id, failure -> admitLate(sessions.get(id), call, next, failure));
+    } else if (!delayed.add(id, failure -> admitLate(sessions.get(id), call, next, failure))) {
+      call.fail(new Unavailable(call + " did not run: " + DelayedCalls.MOST + " calls wait until this host knows their "
+          + "sessions, the limit; try again later"));
     }
   }
 

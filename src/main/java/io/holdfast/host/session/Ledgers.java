@@ -59,8 +59,7 @@ public final class Ledgers {
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LruMap<>(ENDED_NAMES));
   private final Map<String, Future<Long>> lastFloors = new HashMap<>(); // being asked for
   private volatile int maxSessions;
-  private Promise<Leases> nextLeases = Promise.promise(); // a single host takes clients while it starts
-  private Future<Leases> leases = nextLeases.future();
+  private Promise<Leases> leases = Promise.promise(); // awaited at first: a single host takes clients while it starts
   private Future<?> reported = Future.succeededFuture();
   private int looks;
 
@@ -109,7 +108,8 @@ public final class Ledgers {
   }
 
   private <M extends Message<A>, A> void toLeases(Class<M> kind, LeasesHandler<M, A> handler) {
-    messenger.answerAsLeader(kind, partition -> (from, said) -> leases.compose(now -> handler.answer(now, from, said)));
+    messenger.answerAsLeader(kind,
+        partition -> (from, said) -> leases.future().compose(now -> handler.answer(now, from, said)));
   }
 
   private <M extends Message<A>, A> void toLedger(Class<M> kind, BiFunction<Ledger, M, Future<A>> handler) {
@@ -143,9 +143,8 @@ public final class Ledgers {
       if (ledger.partition() > 0) {
         ledger.askAbout(any -> true);
       } else {
-        leases = Future.succeededFuture(new Leases(ledger, messenger, clock, this::maxSessions));
-        nextLeases.complete(leases.result());
-        nextLeases = Promise.promise();
+        leases = leases.future().isComplete() ? Promise.promise() : leases;
+        leases.complete(new Leases(ledger, messenger, clock, this::maxSessions));
       }
     });
   }
@@ -155,16 +154,17 @@ public final class Ledgers {
     ledger.discard();
     if (led.remove(ledger.partition(), ledger) && ledger.partition() == 0) {
       clock.run(() -> {
-        leases.result().stopTimers();
-        leases = Future.failedFuture(NodeLink.ELSEWHERE);
+        leases.future().result().stopTimers();
+        leases = Promise.promise();
+        leases.fail(NodeLink.ELSEWHERE);
       });
     }
   }
 
   /** That node has left the cluster. On the core's thread. */
   public void left(String other) {
-    if (leases.succeeded()) {
-      leases.result().left(other);
+    if (leases.future().succeeded()) {
+      leases.future().result().left(other);
     }
   }
 

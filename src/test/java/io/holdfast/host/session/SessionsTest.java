@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.LoneDirectory;
@@ -210,6 +211,15 @@ class SessionsTest {
     pass(0);
     assertThat(order).containsExactly(Value.of(1), Value.of(2));
     assertThat(admitted(durable, "far", 3).succeeded()).isTrue();
+  }
+
+  @Test
+  void tooManyCallsThatWaitForTheirSessionAreRefusedAndTheOthersRun() {
+    List<Future<Value>> waiting = Stream.generate(() -> admitted(durable, "far", 1)).limit(DelayedCalls.MOST).toList();
+    assertThat(admitted(durable, "far", 1).cause()).isInstanceOf(Unavailable.class).hasMessageContaining("the limit");
+    durable.findOrAdd("far");
+    assertThat(done(waiting).stream().filter(Future::succeeded).count()).isEqualTo(DelayedCalls.MOST);
+    assertThat(done(admitted(durable, "stranger", 1)).cause()).isInstanceOf(Denied.class);
   }
 
   @Test
