@@ -3,12 +3,14 @@ package io.holdfast.actor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -45,6 +47,9 @@ import java.util.function.Function;
  * <p><b>Only the state lasts.</b> The host unloads an idle actor, and makes another instance for its next call. So keep
  * nothing else in fields but what the factory gives the actor, such as a database client.
  *
+ * <p>The last parameter {@code Void... none} of some methods takes nothing. It keeps them apart from any method of your
+ * own class that has the same name.
+ *
  * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON
  */
 public abstract class Actor<S extends Record> implements Cloneable {
@@ -75,8 +80,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
   }
 
   /**
-   * A message of this actor was refused by its target, or the operation of a reminder has failed. It is not tried
-   * again. This method may change the state and send, as an operation does.
+   * A message of this actor was refused by its target, or a reminder, a continuation, or a request or task without
+   * {@code orElse} has failed. It is not tried again. This method may change the state and send, as an operation does.
    *
    * <p>If it throws, the message is kept as failed, and {@code holdfast failed} lists it. So it is if you do not
    * override this. Then a reminder has five attempts first, and a message waits for an object that does not exist.
@@ -108,7 +113,10 @@ public abstract class Actor<S extends Record> implements Cloneable {
     effects().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
   }
 
-  /** Removes the state and all reminders. Messages are still delivered. The next call finds the initial state. */
+  /**
+   * Removes the state and all reminders. Messages, requests and tasks go on, but their continuations do not run. The
+   * next call finds the initial state.
+   */
   protected final void delete() {
     effects().delete();
   }
@@ -131,6 +139,70 @@ public abstract class Actor<S extends Record> implements Cloneable {
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
   protected final void send(ObjectCall message) {
     effects().send(message, false);
+  }
+
+  /**
+   * Sends a message to another actor, as {@link #send(Class, String, Consumer)} does, and has its result or its error
+   * come back as an operation of this one. Meanwhile this actor goes on.
+   *
+   * <pre>{@code
+   * request(Event.class, event, e -> e.reserve(key(), seats)).then(Order::reserved).orElse(Order::cancel);
+   * }</pre>
+   *
+   * @param call calls one operation of the proxy that it is given, and returns its {@code Future}
+   */
+  protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Function<? super T, Future<R>> call,
+      Void... none) {
+    Effects effects = effects();
+    String target = object().nameOf(type, key);
+    Object[] returned = new Object[1];
+    Recorder.Recorded made = Recorder.one(Recorder.model(type), "a request",
+        proxy -> returned[0] = call.apply(type.cast(proxy)));
+    if (returned[0] != made.returned()) {
+      throw new HoldfastException.BadArguments("the function of a request to '" + target + "' must return the Future "
+          + "of its call as it is; use the result in the operation that you give to then()");
+    }
+    return planned(effects.send(made.to(target), true), OperationModel.resultType(made.operation().method()));
+  }
+
+  /**
+   * Makes a request of any object by its name, such as a counter.
+   *
+   * @param result its class; {@code Value} takes any
+   */
+  protected final <R> PlannedRequest<R> request(ObjectCall call, Class<R> result, Void... none) {
+    return planned(effects().send(call, false), result);
+  }
+
+  /**
+   * Has ordinary code run when this operation is durable: at least once, and beside this actor, which goes on. It may
+   * fail, and is then tried again. Its result or its last error comes back as an operation of this actor.
+   *
+   * <pre>{@code
+   * task(Payments.class, p -> p.charge(key(), price)).attempts(5).then(Order::charged).orElse(Order::cancel);
+   * }</pre>
+   *
+   * @param type an interface whose implementation is deployed with {@link Actors#withTasks}
+   * @param call calls one method of the proxy that it is given. Only the arguments are kept
+   */
+  protected final <T> PlannedTask task(Class<T> type, Consumer<? super T> call, Void... none) {
+    Effects effects = effects();
+    Recorder.Recorded made = Recorder.one(Recorder.modelOfTasks(type), "a task",
+        proxy -> call.accept(type.cast(proxy)));
+    return new PlannedTask(planned(effects.task(made.to(made.type().name()), TaskTerms.DEFAULT),
+        OperationModel.resultType(made.operation().method())), effects);
+  }
+
+  /**
+   * Ends the task that was {@link PlannedTask#named named} so, if there is one: no attempt begins any more, and no
+   * continuation runs. An attempt that runs is interrupted, but may still take effect.
+   */
+  protected final void cancelTask(String name, Void... none) {
+    effects().cancelTask(name);
+  }
+
+  private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {
+    return new PlannedRequest<>(outgoing, object().model(), result, this::effects);
   }
 
   /**

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Internal;
+import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
@@ -16,6 +18,7 @@ import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.HostedClass;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +63,7 @@ final class ActorClass {
       throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
           + "use up to 100 lower-case letters, digits and underscores, a letter first");
     }
+    requireMarksInInterface(implementation, model);
     type = ActorObject.STORED.withModel(model);
     state = StateModel.ofActor(implementation, recordOf(implementation));
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
@@ -82,6 +86,17 @@ final class ActorClass {
     state = null;
     factory = null;
     deployment = null;
+  }
+
+  /** Clients could call an operation that has the mark only in the class. */
+  private static void requireMarksInInterface(Class<?> implementation, TypeModel model) {
+    for (Method method : implementation.getMethods()) {
+      OperationModel operation = model.find(Names.snakeCase(method.getName()));
+      if (method.isAnnotationPresent(Internal.class) && operation != null && !operation.isInternal()) {
+        throw new IllegalArgumentException(implementation.getName() + "." + method.getName() + " is marked @Internal "
+            + "in the class, where that has no effect; mark it in " + model.declaration().getName());
+      }
+    }
   }
 
   /** Where its code runs on that loop; null in a test kit, and if the code is in workers. */

@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -30,8 +32,10 @@ public final class ActorClasses implements Shareable {
   private static final String SHARED_MAP = "io.holdfast.actors";
 
   private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
+  private final Map<Object, List<TaskCode>> deployedTasks = new LinkedHashMap<>(); // guarded by this
   private Map<Map.Entry<Value, Value>, ActorClass> ofWorkers = Map.of(); // guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
+  private volatile Map<String, TaskCode> tasks = Map.of(); // by name
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   ActorClasses() {
@@ -42,13 +46,19 @@ public final class ActorClasses implements Shareable {
         .computeIfAbsent(SHARED_MAP, first -> new ActorClasses());
   }
 
-  synchronized void add(Object deployment, List<ActorClass> classes) {
+  void add(Object deployment, List<ActorClass> classes) {
+    add(deployment, classes, List.of());
+  }
+
+  synchronized void add(Object deployment, List<ActorClass> classes, List<TaskCode> ofTasks) {
     deployments.put(deployment, classes);
+    Optional.ofNullable(deployedTasks.put(deployment, ofTasks)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
     changed();
   }
 
   synchronized void remove(Object deployment) {
     deployments.remove(deployment);
+    Optional.ofNullable(deployedTasks.remove(deployment)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
     changed();
   }
 
@@ -90,6 +100,9 @@ public final class ActorClasses implements Shareable {
     ofWorkers.values().forEach(one -> now.put(one.name(), one));
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
     byType = now;
+    Map<String, TaskCode> code = new HashMap<>();
+    deployedTasks.values().forEach(all -> all.forEach(one -> code.put(one.name, one)));
+    tasks = code;
     listeners.forEach(Runnable::run);
   }
 
@@ -107,6 +120,20 @@ public final class ActorClasses implements Shareable {
   /** Null if no class of the type is deployed. */
   ActorClass find(String type) {
     return byType.get(type);
+  }
+
+  /** Null if this host has no code for the tasks of this name. */
+  TaskCode tasks(String name) {
+    return tasks.get(name);
+  }
+
+  static String missingTasks(String name) {
+    return "this host has no code for the tasks '" + HoldfastException.shortened(name) + "'; deploy it on every host, "
+        + "with 'serve --tasks' or Actors.withTasks, or start a worker that has it";
+  }
+
+  List<String> problemsOfTasks() {
+    return tasks.values().stream().map(TaskCode::problem).filter(Objects::nonNull).toList();
   }
 
   /** The operations of a type; null if no class of it is deployed. */

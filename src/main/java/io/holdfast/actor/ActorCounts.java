@@ -6,8 +6,10 @@ import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ final class ActorCounts {
   final AtomicLong loaded = new AtomicLong();
   final AtomicLong onDisk = new AtomicLong(); // and not in the heap
   final AtomicLong waiting = new AtomicLong();
+  private final Map<String, TaskCounts> tasks = new ConcurrentHashMap<>();
   private volatile long latestVersion;
   private String latestVersionAt; // this and the rest: guarded by this
   private long failed;
@@ -33,6 +36,10 @@ final class ActorCounts {
 
   ActorCounts(String type) {
     this.type = type;
+  }
+
+  TaskCounts tasks(String name) {
+    return tasks.computeIfAbsent(name, first -> new TaskCounts());
   }
 
   void sawVersion(long version, String actor) {
@@ -81,6 +88,7 @@ final class ActorCounts {
         : new Event(nowMs - delayedSinceMs, delay);
     return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
-        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls);
+        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
+        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList());
   }
 }

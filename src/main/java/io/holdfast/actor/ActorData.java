@@ -29,6 +29,7 @@ final class ActorData {
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
   private final ActorTraces traces = new ActorTraces();
+  private final Outcomes outcomes = new Outcomes();
   private long stateBytes;
   private long reminderBytes;
   private long outboxBytes;
@@ -67,6 +68,7 @@ final class ActorData {
 
   void apply(ActorFact fact) {
     traces.apply(fact);
+    outcomes.apply(fact);
     if (fact instanceof StateSet set) {
       state = set;
       sorted = null;
@@ -111,7 +113,7 @@ final class ActorData {
   Stream<ActorFact> snapshot() {
     return Stream.concat(Stream.ofNullable(sorted != null ? sorted : state),
         Stream.concat(Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()),
-            traces.snapshot()));
+            Stream.concat(traces.snapshot(), outcomes.snapshot())));
   }
 
   /** @param otherBytes of the facts that every object can have */
@@ -122,7 +124,7 @@ final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes + failedBytes + traces.bytes() + otherBytes,
+    return new Summary(stateBytes + reminderBytes + outboxBytes() + failedBytes + traces.bytes() + otherBytes,
         state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
   }
 
@@ -167,7 +169,16 @@ final class ActorData {
   }
 
   long outboxBytes() {
-    return outboxBytes;
+    return outboxBytes + outcomes.bytes();
+  }
+
+  /** The message of the outbox with this number; null if it has none. */
+  MessageSent message(long number) {
+    return outbox.get(number);
+  }
+
+  Outcomes outcomes() {
+    return outcomes;
   }
 
   /** By number. Not to be changed. */

@@ -20,6 +20,8 @@ sealed interface ActorFact {
   int PROTOCOL_OF_SORTING = 4;
   /** The first one that keeps traces. */
   int PROTOCOL_OF_TRACES = 4;
+  /** The first one that has requests and tasks. */
+  int PROTOCOL_OF_OUTCOMES = 4;
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
@@ -96,7 +98,50 @@ sealed interface ActorFact {
   record Traced(String id, String traceparent, String tracestate) implements ActorFact, Bookkeeping {
   }
 
-  /** The state and the reminders are gone. The messages stay, also the failed ones. */
+  /**
+   * The message with this number is a request or a task; with neither a continuation nor terms, it is the outcome of
+   * one, on its way to its own actor. Lasts until the message ends, or its failure. Replaces the fact with the number.
+   *
+   * @param task empty unless the message is one. Then its target is no object, but the name of the code
+   * @param name by which the actor can cancel it; empty for none
+   * @param dropped whether the actor has cancelled it, or has deleted itself. Then no continuation runs
+   */
+  @SinceProtocol(PROTOCOL_OF_OUTCOMES)
+  record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
+      Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact {
+    static OutcomeExpected ofOutcome(String name) {
+      return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false);
+    }
+
+    boolean isOutcome() {
+      return then.isEmpty() && orElse.isEmpty() && task.isEmpty();
+    }
+
+    /** A task keeps its first number, and so its id, when an operator retries it. */
+    OutcomeExpected numbered(long next) {
+      return new OutcomeExpected(next, then, orElse, task.map(terms -> terms.begunAs(next)), name, dropped);
+    }
+
+    OutcomeExpected drop() {
+      return new OutcomeExpected(number, then, orElse, task, "", true);
+    }
+  }
+
+  /**
+   * An attempt of a task has failed, and another will follow. Replaces the fact with the same number.
+   *
+   * @param failures how many have, with this one
+   * @param atMs when, in milliseconds since 1970
+   */
+  @SinceProtocol(PROTOCOL_OF_OUTCOMES)
+  record AttemptFailed(long number, int failures, long atMs, long pauseMs, String error) implements ActorFact {
+    /** A wall clock that was ahead does not make the pause longer. */
+    long leftMs(long wallMs) {
+      return Math.max(0, Math.min(pauseMs, atMs + pauseMs - wallMs));
+    }
+  }
+
+  /** The state and the reminders are gone, and all outcomes are dropped. The messages stay, also the failed ones. */
   @SinceProtocol(PROTOCOL)
   record Deleted() implements ActorFact {
   }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -43,7 +44,7 @@ import java.util.function.Function;
  * assertTrue(kit.isDeleted());
  * }</pre>
  *
- * <p>Objects that the kit does not have take every message, and answer no question. {@link #stub} changes that.
+ * <p>Objects that the kit does not have take every message, and give no result. {@link #stub} changes that.
  *
  * <p>An actor's {@code vertx.executeBlocking} runs its code at once. Timers and clients are those of a real Vert.x, and
  * take real time: await the {@code Future} of a call that uses them.
@@ -58,13 +59,14 @@ public final class ActorKit<T> {
   private final KitHost host = new KitHost(() -> this.table, new MemoryJournal(() -> 0));
   private final ActorClasses classes = new ActorClasses();
   private final KitVertx vertx = new KitVertx();
+  private final ActorDeployment deployment = new ActorDeployment(vertx.proxy);
   private ActorTable table;
 
   private ActorKit(Actors actors, Class<T> declaration, String key) {
     this.declaration = declaration;
     this.key = key;
     name = ActorNames.of(declaration, key);
-    classes.add(this, actors.read(new ActorDeployment(vertx.proxy)));
+    classes.add(this, actors.read(deployment), actors.readTasks(deployment));
     start(new ReplayedActors(ActorDisk.NONE));
   }
 
@@ -117,13 +119,23 @@ public final class ActorKit<T> {
   }
 
   /**
-   * Plays the object of this name, for messages and for questions.
+   * Plays the object of this name, for messages, requests and questions.
    *
    * @param answer returns the result of a call. If it throws, the call is refused; {@code Unavailable} lets a message
    *     wait, to be tried again as time passes
    */
   public ActorKit<T> stub(String object, Function<ObjectCall, ?> answer) {
     host.stub(object, answer);
+    return this;
+  }
+
+  /**
+   * Plays the tasks of an interface, in place of the code that {@link Actors#withTasks} has given. Blocking methods run
+   * at once. A {@code Future} that never completes meets its time limit as time passes. Without code, tasks wait.
+   */
+  public <I> ActorKit<T> stub(Class<I> tasks, I implementation) {
+    TaskClass code = new TaskClass(tasks, Objects.requireNonNull(implementation), TaskCode.AT_ONCE, deployment);
+    classes.add(tasks, List.of(), List.of(code));
     return this;
   }
 
@@ -147,9 +159,10 @@ public final class ActorKit<T> {
 
   /** Restarts with other classes, for example with their next versions. */
   public ActorKit<T> restart(Actors next) {
-    List<ActorClass> read = next.read(new ActorDeployment(vertx.proxy));
+    List<ActorClass> read = next.read(deployment);
+    List<TaskCode> tasks = next.readTasks(deployment);
     ReplayedActors stored = stop();
-    classes.add(this, read);
+    classes.add(this, read, tasks);
     start(stored);
     return this;
   }
@@ -202,7 +215,7 @@ public final class ActorKit<T> {
     return Instant.ofEpochMilli(loop.wallMs());
   }
 
-  /** The messages of all actors that have left so far, each once, the earliest first. */
+  /** The messages and requests of all actors that have left so far, each once, the earliest first. */
   public List<ObjectCall> sent() {
     return host.sent();
   }

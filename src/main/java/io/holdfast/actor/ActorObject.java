@@ -1,18 +1,20 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.AttemptFailed;
 import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.actor.ActorFact.Traced;
-import io.holdfast.actor.MessageRelay.Attempt;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
@@ -24,6 +26,7 @@ import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.TraceContext;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
@@ -54,7 +57,6 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** About what the fencing token of a lock takes. */
   private static final int GUARD_BYTES = 64;
   private static final int LONGEST_ERROR = 500;
-  private static final Optional<String> DISCARDED = Optional.of("an operator has discarded it");
   /** A message may send beyond a full outbox. Otherwise two full outboxes could wait for each other for ever. */
   private static final int OUTBOXES_FOR_MESSAGES = 2;
   /** A handler of a refusal may send beyond that. Otherwise the refused message could never leave the outbox. */
@@ -96,10 +98,13 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     if (running() instanceof Attempt attempt) {
       attempt.foundOperation();
+      OutcomeExpected own = attempt.isOutcome() ? data.outcomes().of(attempt.message.number()) : null;
+      if (own != null && own.dropped()) {
+        return Value.none();
+      }
     }
     isTriedAgain = due != null || runsMessage();
-    boolean waitsForCode = due != null ? !home.code().handlesRefusals()
-        : runsMessage() && running().caller().holder().equals(MessageRelay.TO_ACTOR);
+    boolean waitsForCode = due != null ? !home.code().handlesRefusals() : Attempt.waitsForCode(running());
     Actor<?> actor = begin();
     RunningOperation now = new RunningOperation(home, running());
     begun = now;
@@ -228,14 +233,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       if (!facts.isEmpty()) {
         requireMayChange(operation);
         requireReceivable(operation);
-        requireReadable(facts.get(0));
+        facts.forEach(this::requireReadable);
         if (operation.name().equals(WorkerTurn.REFUSED)) {
           requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
         } else {
           requireRoom(wanted, runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
           home.requireRoom(() -> wanted.grows(facts));
         }
-        commitAll(facts);
+        commitEffects(facts);
       }
       loaded = wanted.loaded();
       return null;
@@ -277,16 +282,39 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
   }
 
+  /** What the user's code wants. There, the end of a message means that it has cancelled a task. */
+  private void commitEffects(List<ActorFact> facts) {
+    for (ActorFact fact : facts) {
+      if (fact instanceof MessageDelivered cancelled) {
+        home.cell.shard.table().relay().forget(home.cell, List.of(data.message(cancelled.number())));
+      }
+    }
+    commitAll(facts);
+  }
+
+  /** @param facts a message has no number yet, nor has the {@link OutcomeExpected} that follows it */
   private void commitAll(List<ActorFact> facts) {
     home.store();
-    for (ActorFact fact : facts) {
-      ActorFact whole = fact instanceof MessageSent message ? home.send(message, trace) : fact;
-      commit(whole);
-      if (trace != null && carriesTrace(whole) && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES) {
-        commit(new Traced(ActorTraces.idOf(whole), trace.parent(), trace.state()));
+    for (int i = 0; i < facts.size(); i++) {
+      if (facts.get(i) instanceof MessageSent message) {
+        boolean expects = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected;
+        MessageRelay.Message sent = home.send(message, expects ? (OutcomeExpected) facts.get(++i) : null, trace);
+        commitTraced(sent.fact);
+        if (expects) {
+          commit(sent.expected);
+        }
+      } else {
+        commitTraced(facts.get(i));
       }
     }
     home.changed();
+  }
+
+  private void commitTraced(ActorFact fact) {
+    commit(fact);
+    if (trace != null && carriesTrace(fact) && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES) {
+      commit(new Traced(ActorTraces.idOf(fact), trace.parent(), trace.state()));
+    }
   }
 
   /** A repeated reminder carries it only to its first time, or the trace would never end. */
@@ -298,17 +326,26 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   // ---------------------------------------------------------------- what became of a message
 
   /**
-   * A target has answered a message. Call this in a turn.
+   * A target has answered a message, or a task has ended. Call this in a turn.
    *
-   * @param refusal null if the target has taken it
-   * @return false if the refusal can be neither handled nor kept now. Then the message stays
+   * @param error null if there is a result
+   * @return false if the outcome can be neither handled nor kept now. Then the message stays
    */
-  boolean delivered(MessageSent message, HoldfastException refusal) {
-    if (refusal == null) {
-      commitAll(List.of(new MessageDelivered(message.number(), Optional.empty())));
-      return true;
+  boolean delivered(MessageSent message, Value result, HoldfastException error) {
+    if (data.message(message.number()) == null) {
+      return true; // a task that was cancelled meanwhile
     }
     trace = data.traces().of(message);
+    OutcomeExpected expected = data.outcomes().of(message.number());
+    HoldfastException refusal = error != null ? error : Outcomes.refusalOfResult(expected, message, result);
+    if (refusal == null || expected != null && expected.orElse().isPresent()) {
+      List<ActorFact> facts = data.outcomes().end(home.name(), message.number(), result, refusal);
+      if (facts.size() > 1 && hasTooManyOutcomes()) {
+        return false;
+      }
+      commitAll(facts);
+      return true;
+    }
     Runnable leave = enter(REFUSED);
     try {
       return refused(message, refusal);
@@ -317,7 +354,21 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
   }
 
+  /** Results may be much larger than their requests. The others wait until these continuations have run. */
+  private boolean hasTooManyOutcomes() {
+    return data.outboxBytes() > Effects.MOST_OUTBOX_BYTES && data.outboxByTarget()
+        .getOrDefault(home.name(), new ActorData.Load(0, 0)).bytes() > Effects.MOST_OUTBOX_BYTES;
+  }
+
+  /** Call this in a turn. */
+  void attemptFailed(AttemptFailed failure) {
+    if (data.message(failure.number()) != null) {
+      commitAll(List.of(failure));
+    }
+  }
+
   private boolean refused(MessageSent message, HoldfastException refusal) {
+    OutcomeExpected expected = data.outcomes().of(message.number());
     ActorFact end = new MessageDelivered(message.number(), Optional.of(shown(refusal)));
     Refusal unhandled;
     if (home.code() == null) {
@@ -335,7 +386,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     if (unhandled != null && keepsFailures()) {
       commitAll(List.of(end));
-      keep(unhandled, message.number(), true);
+      keep(unhandled, message.number(), expected == null || expected.task().isEmpty());
+      if (expected != null) { // for the operator's retry
+        commitAll(List.of(expected));
+      }
     }
     return unhandled == null || keepsFailures();
   }
@@ -388,19 +442,24 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       if (!home.code().handlesRefusals()) {
         return refusal;
       }
-      List<ActorFact> facts = new ArrayList<>(first);
+      List<ActorFact> facts;
       try {
         if (actor == null) {
-          facts.add(refusal.notice(home.name(), error));
+          facts = List.of(refusal.notice(home.name(), error));
         } else {
           actor.refused(refusal.call(), error);
-          facts.addAll(wanted.facts(home.journal().protocol()));
+          facts = wanted.facts(home.journal().protocol());
+          facts.forEach(this::requireReadable);
           requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
         }
       } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
         return thrown == error ? refusal : refusal.then(Failures.of(thrown));
       }
-      commitAll(facts); // beyond a quota, too: it makes up for what was accepted before
+      commitAll(first);
+      // beyond a quota, too: it makes up for what was accepted before
+      // It may have cancelled the task that has just ended.
+      commitEffects(facts.stream().filter(fact -> !(fact instanceof MessageDelivered cancelled)
+          || data.message(cancelled.number()) != null).toList());
       loaded = wanted.loaded();
       return null;
     } finally {
@@ -421,19 +480,27 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         + home.cell.counts.type + "/' lists, retries and discards it", isFirst ? refusal.stack() : "");
   }
 
-  /** Sends failed messages again. Call this in a turn, as the next. @param again each as {@link Effects#message} */
-  void retry(List<MessageFailed> failed, List<MessageSent> again) {
+  /** Sends failed messages again. Call this in a turn, as the next. @throws HoldfastException before any change */
+  void retry(List<MessageFailed> failed) {
+    List<ActorFact> again = new ArrayList<>();
+    for (MessageFailed one : failed) {
+      again.add(Effects.message(one.call(), one.toActor()));
+      Optional.ofNullable(data.outcomes().of(one.number())).ifPresent(again::add);
+    }
     discard(failed, List.of(), List.of());
     if (!again.isEmpty()) {
-      commitAll(List.copyOf(again));
+      commitAll(again);
     }
   }
 
+  /** A request or a task that waits goes to its {@code orElse}, or its actor would wait for ever. */
   void discard(List<MessageFailed> failed, List<MessageSent> waiting, List<ReminderSet> due) {
     trace = null; // an operator acts
     List<ActorFact> facts = new ArrayList<>();
     failed.forEach(message -> facts.add(new FailureEnded(message.number())));
-    waiting.forEach(message -> facts.add(new MessageDelivered(message.number(), DISCARDED)));
+    waiting.forEach(message -> facts.addAll(data.outcomes().end(home.name(), message.number(), null,
+        new Unknown("an operator has discarded " + message.call().object() + "." + message.call().op()
+            + ", which may have taken effect"))));
     due.forEach(reminder -> facts.add(afterTurn(reminder)));
     if (!facts.isEmpty()) {
       commitAll(facts);
@@ -466,6 +533,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return home.key();
   }
 
+  TypeModel model() {
+    return home.code().type().model();
+  }
+
   long wallClockMs() {
     return wallMs();
   }
@@ -483,7 +554,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** The one call that the function makes of this actor. */
   @SuppressWarnings("unchecked") // else the function fails with a ClassCastException
   <T> ObjectCall ownCall(Consumer<T> function) {
-    List<ObjectCall> calls = Recorder.calls((Class<T>) home.code().type().model().declaration(), home.name(), function);
+    List<ObjectCall> calls = Recorder.calls((Class<T>) model().declaration(), home.name(), function);
     if (calls.size() > 1) {
       throw new BadArguments("a reminder calls one operation, not " + calls.size() + "; set one for each");
     }
@@ -522,6 +593,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     if (!data.failed().isEmpty()) {
       details.accept("failed", Value.of(data.failed().size()));
     }
+    data.outcomes().describe(data, wallMs(), task -> home.cell.shard.table().relay().runs(home.cell, task), details);
     if (awaited != null) {
       details.accept("running", Value.of(awaited.label()));
       details.accept("running_ms", Value.of(awaited.ageMs()));

@@ -107,7 +107,8 @@ public final class ActorRepair {
             one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
     all.messages.stream().sorted(Comparator.comparingLong(message -> message.fact.number()))
         .filter(message -> isBehind.test(message.fact.number())).limit(most)
-        .forEach(message -> shown.add(table.relay().shown(message)));
+        .forEach(message -> shown.add(table.relay().shown(message,
+            actor.object().data().outcomes().failureOf(message.fact.number()))));
     all.reminders.stream().sorted(Comparator.comparing(retry -> retry.due().name()))
         .filter(retry -> isBehind.test(REMINDER + retry.due().name())).limit(most).forEach(retry -> {
           Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
@@ -122,8 +123,7 @@ public final class ActorRepair {
   public Future<Integer> retry(String name, String id) {
     return table.withActor(name, 0, actor -> inTurn(actor, () -> {
       Chosen chosen = Chosen.of(actor, id, true);
-      actor.object().retry(chosen.failed,
-          chosen.failed.stream().map(one -> Effects.message(one.call(), one.toActor())).toList());
+      actor.object().retry(chosen.failed);
       table.relay().retry(chosen.messages);
       chosen.endPauses(actor.cell);
       return chosen.size();

@@ -5,6 +5,7 @@ import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ReminderCall.Retry;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Dropped;
@@ -13,6 +14,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.Loop;
@@ -145,6 +147,9 @@ final class ActorShard {
           + "calls delete()");
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)) {
       throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
+    } else if (isInternal(call, actor) && !(call.sender() instanceof Sender.Outbox || call instanceof ReminderCall)) {
+      throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
+          + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {
       throw AskCall.changes(call.data());
     } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
@@ -163,6 +168,12 @@ final class ActorShard {
       actor.requireRoom(() -> !actor.cell.exists());
       actor.store();
     }
+  }
+
+  private static boolean isInternal(Call call, LoadedActor actor) {
+    TypeModel model = actor.runtime.type().model();
+    OperationModel operation = model.internal().isEmpty() ? null : model.find(call.operation());
+    return operation != null && operation.isInternal();
   }
 
   private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {

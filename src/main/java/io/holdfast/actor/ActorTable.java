@@ -87,11 +87,11 @@ public final class ActorTable {
     failureLog = new FailureLog(loops.get(0));
     reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
-    relay = new MessageRelay(host, loops.get(0));
+    relay = new MessageRelay(host, classes, loops.get(0));
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
     for (StoredActor actor : stored.handOver()) {
       ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
-      actor.outbox().forEach(message -> relay.restore(cell, message, actor.traces().of(message)));
+      actor.withOutbox(data -> relay.restore(cell, data));
       toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
     }
     totals.book(true);
@@ -105,6 +105,7 @@ public final class ActorTable {
       unfit.clear();
       shards.forEach(shard -> shard.loop().run(shard::classesChanged));
       loops.get(0).run(reminders::classesChanged);
+      loops.get(0).run(relay::classesChanged);
     });
     loops.get(0).run(relay::start);
     loops.get(0).run(reminders::look);
@@ -406,6 +407,9 @@ public final class ActorTable {
         problems.put(type, problem);
       }
     });
+    relay.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
+        + ActorClasses.missingTasks(task) + "."));
+    classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
     return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
         .map(what -> "I" + what.substring(1) + ".")).toList();
   }

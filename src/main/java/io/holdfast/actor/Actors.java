@@ -30,15 +30,17 @@ import java.util.stream.Stream;
  */
 public final class Actors implements Deployable {
   private final List<Function<ActorDeployment, ActorClass>> classes; // reading one is too slow for an event loop
+  private final List<Function<ActorDeployment, TaskCode>> tasks;
 
-  private Actors(List<Function<ActorDeployment, ActorClass>> classes) {
+  private Actors(List<Function<ActorDeployment, ActorClass>> classes, List<Function<ActorDeployment, TaskCode>> tasks) {
+    this.tasks = tasks;
     this.classes = classes;
   }
 
   /** Classes that have a constructor without parameters. */
   @SafeVarargs
   public static Actors of(Class<? extends Actor<?>>... classes) {
-    Actors all = new Actors(List.of());
+    Actors all = new Actors(List.of(), List.of());
     for (Class<? extends Actor<?>> one : classes) {
       all = all.and(one);
     }
@@ -66,7 +68,24 @@ public final class Actors implements Deployable {
   }
 
   private Actors with(Function<ActorDeployment, ActorClass> more) {
-    return new Actors(Stream.concat(classes.stream(), Stream.of(more)).toList());
+    return new Actors(Stream.concat(classes.stream(), Stream.of(more)).toList(), tasks);
+  }
+
+  /**
+   * These classes, and the code for the {@link Actor#task tasks} of an interface. At most 100 of them run at once on
+   * each host. A method that returns a {@code Future} runs on an event loop; any other on a thread of its own.
+   *
+   * @param implementation is called from many threads
+   */
+  public <T> Actors withTasks(Class<T> type, T implementation) {
+    return withTasks(type, implementation, TaskCode.AT_ONCE);
+  }
+
+  /** The same with another limit. @param atOnce from 1 to 2,000 */
+  public <T> Actors withTasks(Class<T> type, T implementation, int atOnce) {
+    Objects.requireNonNull(implementation, "implementation");
+    Function<ActorDeployment, TaskCode> more = deployment -> new TaskClass(type, implementation, atOnce, deployment);
+    return new Actors(classes, Stream.concat(tasks.stream(), Stream.of(more)).toList());
   }
 
   /**
@@ -76,6 +95,7 @@ public final class Actors implements Deployable {
    * @throws IllegalArgumentException if a class breaks a rule; the message names the method and says what to change
    */
   public List<String> types() {
+    readTasks(new ActorDeployment((Vertx) null));
     return read().stream().map(ActorClass::name).toList();
   }
 
@@ -97,12 +117,25 @@ public final class Actors implements Deployable {
     return List.copyOf(byType.values());
   }
 
+  List<TaskCode> readTasks(ActorDeployment deployment) {
+    Map<String, TaskCode> byName = new LinkedHashMap<>();
+    for (Function<ActorDeployment, TaskCode> each : tasks) {
+      TaskCode read = each.apply(deployment);
+      TaskCode other = byName.put(read.name, read);
+      if (other != null) {
+        throw new IllegalArgumentException("the tasks of " + other + " and " + read + " both have the name '"
+            + read.name + "'; give one implementation for each interface, and the interfaces different simple names");
+      }
+    }
+    return List.copyOf(byName.values());
+  }
+
   /** Fails as {@link #types} does. */
   @Override
   public Future<?> deploy(Context context) {
     ActorDeployment deployment = new ActorDeployment((ContextInternal) context);
-    return context.executeBlocking(() -> read(deployment), false)
-        .onSuccess(read -> ActorClasses.of(context.owner()).add(context, read));
+    return context.executeBlocking(() -> Map.entry(read(deployment), readTasks(deployment)), false)
+        .onSuccess(read -> ActorClasses.of(context.owner()).add(context, read.getKey(), read.getValue()));
   }
 
   @Override

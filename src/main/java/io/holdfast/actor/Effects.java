@@ -1,7 +1,9 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.SortedStateSet;
@@ -16,8 +18,11 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +37,7 @@ final class Effects {
   private static final int MOST_REMINDER_BYTES = 16 << 20;
   /** Of a message or a reminder, as JSON. */
   static final int MOST_CALL_BYTES = 1 << 20;
-  private static final int LONGEST_REMINDER_NAME = 200;
+  private static final int LONGEST_NAME = 200;
   private static final long SHORTEST_PERIOD_MS = 100;
   /** The year 2286. A later time is a mistake, such as one in microseconds. */
   private static final long LATEST_MS = 9_999_999_999_999L;
@@ -46,7 +51,8 @@ final class Effects {
   private StateSet toStore; // null if the state needs no fact
   private boolean isSet;
   private boolean isDeleted;
-  private final List<MessageSent> messages = new ArrayList<>(0); // without their numbers
+  private final List<Outgoing> messages = new ArrayList<>(0);
+  private final Set<String> cancelled = new LinkedHashSet<>(0); // names of tasks
   private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
 
   Effects(ActorData data, StateModel form, Written loaded, Supplier<Object> initial) {
@@ -87,16 +93,45 @@ final class Effects {
   void deleteStored() {
     isDeleted = true;
     reminders.clear();
+    messages.forEach(Outgoing::drop);
   }
 
-  void send(ObjectCall call, boolean toActor) {
+  /** @return what makes a request of it */
+  Outgoing send(ObjectCall call, boolean toActor) {
     if (call.object().isEmpty() || call.op().equals("drop") || call.op().startsWith("$")) {
       throw new BadArguments("an actor cannot send '" + HoldfastException.shortened(call.op()) + "' to '"
           + HoldfastException.shortened(call.object()) + "', because no object could remember that it has come; "
           + "send calls of objects, other than drop");
     }
+    return add(call, toActor);
+  }
+
+  private Outgoing add(ObjectCall call, boolean toActor) {
     Arguments.of(call.args());
-    messages.add(message(call, toActor));
+    Outgoing outgoing = new Outgoing(message(call, toActor));
+    messages.add(outgoing);
+    return outgoing;
+  }
+
+  /** @param call its object is the name of the task's code */
+  Outgoing task(ObjectCall call, TaskTerms terms) {
+    return add(call, false).terms(terms);
+  }
+
+  /** The task takes the place of an earlier one with this name. */
+  void name(Outgoing task, String name) {
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new BadArguments("the name of a task has 1 to " + LONGEST_NAME + " characters, not " + name.length());
+    }
+    task.name("");
+    cancelTask(name);
+    task.name(name);
+  }
+
+  void cancelTask(String name) {
+    if (!name.isEmpty() && !cancelled.add(name)) { // each that has a name was noted there
+      messages.removeIf(outgoing -> outgoing.name().equals(name));
+    }
   }
 
   /** Without its number. @throws HoldfastException if the journal could not write it */
@@ -112,8 +147,8 @@ final class Effects {
   }
 
   void remind(String name, long atMs, long everyMs, ObjectCall call) {
-    if (name.isEmpty() || name.length() > LONGEST_REMINDER_NAME) {
-      throw new BadArguments("the name of a reminder has 1 to " + LONGEST_REMINDER_NAME + " characters, not "
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new BadArguments("the name of a reminder has 1 to " + LONGEST_NAME + " characters, not "
           + name.length());
     } else if (atMs > LATEST_MS) {
       throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
@@ -174,7 +209,7 @@ final class Effects {
    */
   List<ActorFact> facts(int protocol) {
     List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
-    if (isDeleted && (data.state() != null || !data.reminders().isEmpty())) {
+    if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
       facts.add(new Deleted());
     }
     after = form == null ? null : form.write(this::state, before);
@@ -205,7 +240,14 @@ final class Effects {
           + "together, not " + count + " of " + bytes + "; cancel some, or keep the times in the state and set one "
           + "reminder for the earliest");
     }
-    facts.addAll(messages);
+    for (String name : cancelled) {
+      OutcomeExpected stored = data.outcomes().named(name);
+      if (stored != null) { // a task that has not ended; else its outcome, or its failure
+        facts.add(stored.task().isPresent() && data.message(stored.number()) != null
+            ? new MessageDelivered(stored.number(), Optional.of("its actor has cancelled it")) : stored.drop());
+      }
+    }
+    messages.forEach(outgoing -> outgoing.addTo(facts));
     return facts;
   }
 
@@ -221,8 +263,8 @@ final class Effects {
    */
   boolean hasRoomInOutbox(String actor, ActorData.Load others, int times) {
     long bytes = 0;
-    for (MessageSent message : messages) {
-      bytes += ActorData.weigh(message);
+    for (Outgoing message : messages) {
+      bytes += message.bytes();
     }
     if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
       throw new TooLarge("an operation of '" + actor + "' has sent " + messages.size() + " messages of " + bytes
@@ -252,7 +294,9 @@ final class Effects {
         more += ActorData.weigh(fact) - ActorData.weigh(stored(set.name()));
       } else if (fact instanceof ReminderEnded ended) {
         more -= ActorData.weigh(stored(ended.name()));
-      } else {
+      } else if (fact instanceof MessageDelivered ended) {
+        more -= ActorData.weigh(data.message(ended.number()));
+      } else if (!(fact instanceof OutcomeExpected expected && expected.dropped())) {
         more += ActorData.weigh(fact);
       }
     }

@@ -39,7 +39,7 @@ final class FullOutbox {
     int back = chain.indexOf(actor);
     String what = "the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ": its earliest message waits "
         + "for '" + String.join("', which waits for '", back < 0 ? chain : chain.subList(0, back + 1)) + "'. ";
-    boolean isOwn = message instanceof MessageRelay.Attempt attempt && attempt.senderName().equals(actor);
+    boolean isOwn = message instanceof Attempt attempt && attempt.senderName().equals(actor);
     boolean isInCycle = back == 0 && isOwn || back > 0 && message != null;
     return isInCycle && !hasRoom.test(stuck(actor, target, data, relay))
         ? new TooLarge(what + "So it would never have room, and the call had no effect. Keep the backlog in a queue, "

@@ -8,6 +8,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.RequestResults;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectLimits;
@@ -51,13 +52,15 @@ final class KitHost implements ActorHost {
   @Override
   public void deliver(Call message, boolean onlyHere) {
     String target = message.target().name();
-    sent.put(message.caller().callId(), shown(message.data()));
+    if (!(message instanceof Attempt attempt && attempt.isOutcome())) {
+      sent.put(message.caller().callId(), shown(message.data()));
+    }
     if (!hasObject(target)) {
       table.get().call(message);
     } else if (message.refusalOfTurn() != null) {
       message.fail(message.refusalOfTurn());
     } else {
-      answer(message.data(), any -> null).onSuccess(result -> {
+      answer(message.data(), RequestResults.isWanted(message) ? KitHost::notPlayed : any -> null).onSuccess(result -> {
         message.markFacts();
         message.succeed(result);
       }).onFailure(refusal -> message.fail((HoldfastException) refusal));
@@ -66,9 +69,11 @@ final class KitHost implements ActorHost {
 
   @Override
   public Future<Value> read(CallData question) {
-    return answer(question, call -> {
-      throw new NoSuchObject("this kit has no object '" + call.object() + "' to ask; play it with kit.stub(…)");
-    });
+    return answer(question, KitHost::notPlayed);
+  }
+
+  private static Object notPlayed(ObjectCall call) {
+    throw new NoSuchObject("this kit has no object '" + call.object() + "' to ask; play it with kit.stub(…)");
   }
 
   private Future<Value> answer(CallData call, Function<ObjectCall, ?> withoutStub) {

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -128,15 +129,15 @@ final class LoadedActor implements ObjectEnvironment {
     }
   }
 
-  /** Gives a message its number. It leaves when its turn is durable. */
-  MessageSent send(MessageSent unnumbered, TraceContext trace) {
+  /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
+  MessageRelay.Message send(MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
     if (unreleased == null) {
       unreleased = new ArrayList<>(2);
       run(this::release); // the turn is over then
     }
-    MessageRelay.Message message = table.relay().add(cell, unnumbered, trace);
+    MessageRelay.Message message = table.relay().add(cell, unnumbered, expected, trace);
     unreleased.add(message);
-    return message.fact;
+    return message;
   }
 
   private void release() {

@@ -1,23 +1,13 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.AttemptFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Cancelled;
-import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.model.ActorNames;
-import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallData;
-import io.holdfast.model.CallTarget;
-import io.holdfast.model.Caller;
-import io.holdfast.model.Names;
-import io.holdfast.model.PromisedCall;
 import io.holdfast.model.Sender;
 import io.holdfast.model.TraceContext;
-import io.holdfast.object.KeptFailures;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Overview.Event;
@@ -40,6 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Delivers the messages in the outboxes of all actors. Thread-safe.
@@ -55,12 +46,11 @@ import java.util.stream.Collectors;
  * <p><b>To another partition,</b> a message travels like a client's call, in {@link Sender.OtherOutbox a session} of
  * this partition, and a round has one message. The target cannot see this relay, so it keeps the answer until its
  * partition has stored one of the {@link #floors}, and refuses what is below.
+ *
+ * <p><b>A task</b> is a message whose target is {@link TaskCode}. It has no order, so it is a lane by itself, and
+ * pauses by itself. Nobody remembers its answer, so it counts for no floor.
  */
 final class MessageRelay {
-  /** The holder in the call of a message that waits for a class that can run it. A message holds nothing else. */
-  static final String TO_ACTOR = "to an actor";
-  /** For an object that nobody has created. Meanwhile the message is tried every second, and holds the floors down. */
-  private static final long LONGEST_WAIT_FOR_OBJECT_MS = 3_600_000;
   private static final int LONGEST_ROUND = 256;
   /** How long an operator waits for a target to give up a message. */
   private static final long LONGEST_WITHDRAWAL_MS = 2_000;
@@ -76,15 +66,20 @@ final class MessageRelay {
   /** A message that is not delivered, or whose sender has not stored that yet. */
   static final class Message {
     final MessageSent fact;
-    private final TraceContext trace; // null for none
+    final TraceContext trace; // null for none
+    final OutcomeExpected expected; // as it was sent; null for a plain message
+    final OpenTask task; // null unless it is one
     private final Lane lane;
     private final long sinceMs;
     private boolean isDurable;
     private boolean isWithdrawn; // it is about to be discarded
     private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
 
-    private Message(MessageSent fact, TraceContext trace, Lane lane, long sinceMs) {
+    private Message(MessageSent fact, OutcomeExpected expected, OpenTask task, TraceContext trace, Lane lane,
+        long sinceMs) {
       this.fact = fact;
+      this.expected = expected;
+      this.task = task;
       this.trace = trace;
       this.lane = lane;
       this.sinceMs = sinceMs;
@@ -93,13 +88,15 @@ final class MessageRelay {
 
   /** The messages of one sender to one target. There is at least one. */
   private static final class Lane {
+    private final Object key; // its sender, or the number of its task
     private final ActorCell sender;
     private final Target target;
     private final Deque<Message> messages = new ArrayDeque<>(2);
     private int round = 4; // how many leave next; grows while all of them run
     private boolean isUnderWay;
 
-    Lane(ActorCell sender, Target target) {
+    Lane(Object key, ActorCell sender, Target target) {
+      this.key = key;
       this.sender = sender;
       this.target = target;
     }
@@ -109,10 +106,11 @@ final class MessageRelay {
     }
   }
 
-  /** An object for which there are messages. */
+  /** An object for which there are messages, or code for which there are tasks. */
   private static final class Target {
     private final String name;
-    private final Map<ActorCell, Lane> lanes = new HashMap<>(2);
+    private final boolean isCode;
+    private final Map<Object, Lane> lanes = new HashMap<>(2);
     private final TreeSet<Lane> byAge = new TreeSet<>(Comparator.comparingLong(Lane::first));
     private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::first));
     private int underWay;
@@ -120,84 +118,9 @@ final class MessageRelay {
     private long pauseMs; // 0 if the latest round has delivered something
     private String trouble; // why it has not
 
-    Target(String name) {
+    Target(String name, boolean isCode) {
+      this.isCode = isCode;
       this.name = name;
-    }
-  }
-
-  /** One attempt to deliver a message. */
-  final class Attempt extends PromisedCall {
-    private final MessageSent message;
-    private final ActorCell sender;
-    private final Attempt before; // in its round; null for the first
-    private final PartitionLayout layout; // when it was made
-    private final boolean mayWaitForObject;
-    private volatile boolean hasFoundOperation;
-    private volatile boolean isWithdrawn;
-
-    Attempt(MessageSent message, TraceContext trace, ActorCell sender, long ageMs, long floor, Attempt before,
-        PartitionLayout layout) {
-      super(new CallData(CallTarget.of(message.call().object()), message.call().op(),
-          Arguments.of(message.call().args()),
-          new Caller(Sender.outbox(host.partition(), layout.partitionOf(message.call().object())).session(),
-              message.toActor() && !handlesRefusals(sender) ? TO_ACTOR : "", message.number(), floor),
-          NO_DEADLINE, null, null, trace));
-      mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
-      this.sender = sender;
-      this.message = message;
-      this.before = before;
-      this.layout = layout;
-      if (leavesPartition()) {
-        mayBeCopy(); // of what an earlier leader has sent
-      }
-    }
-
-    String senderName() {
-      return sender.name;
-    }
-
-    boolean leavesPartition() {
-      return sender() instanceof Sender.OtherOutbox;
-    }
-
-    @Override
-    public HoldfastException refusalOfTurn() {
-      return before == null || before.madeFacts() ? null : new Unavailable("an earlier message comes first");
-    }
-
-    /** The class of its target has the operation. Whatever is missing from now on, that operation misses. */
-    void foundOperation() {
-      hasFoundOperation = true;
-    }
-
-    /** Null if the target has taken the message. */
-    HoldfastException failure() {
-      return KeptFailures.unwrap((HoldfastException) answer().cause());
-    }
-
-    /** Whether the target has taken or refused the message. Otherwise it may take it later. */
-    boolean isFinal() {
-      if (isWithdrawn && failure() instanceof Cancelled || waitsForObject()) {
-        return false;
-      } else if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
-        String type = ActorNames.type(target().name());
-        return !(KeptFailures.mayBeOfTheWay((HoldfastException) answer().cause())
-            || failure() instanceof NoSuchObject && message.toActor() && !layout.actorTypes().containsKey(type));
-      }
-      boolean lacksClass = !hasFoundOperation
-          && (failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation);
-      return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
-    }
-
-    /** Somebody may yet create the target. A class that handles refusals is told instead. */
-    private boolean waitsForObject() {
-      boolean isMissing = answer().cause() instanceof NoSuchObject // another partition wraps one of the target's code
-          && (leavesPartition() || !hasFoundOperation && !madeFacts());
-      return isMissing && mayWaitForObject && !Names.isAnonymous(target().name()) && !handlesRefusals(sender);
-    }
-
-    MessageRelay relay() {
-      return MessageRelay.this;
     }
   }
 
@@ -205,43 +128,58 @@ final class MessageRelay {
   }
 
   private final ActorHost host;
+  private final ActorClasses classes;
   private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>(); // guarded by this, as is all within them
+  private final Map<String, Target> tasks = new LinkedHashMap<>(); // likewise
   private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // guarded by this; by other partitions
   private boolean hasStarted; // guarded by this
   private volatile boolean closed;
 
-  MessageRelay(ActorHost host, Loop loop) {
+  MessageRelay(ActorHost host, ActorClasses classes, Loop loop) {
+    this.classes = classes;
     this.host = host;
     this.loop = loop;
-  }
-
-  private static boolean handlesRefusals(ActorCell sender) {
-    ActorClass code = sender.shard.table().classes().find(sender.counts.type);
-    return code != null && code.handlesRefusals();
   }
 
   // ---------------------------------------------------------------- messages come
 
   /** Numbers a new message. It is noted in the same step, or a later one could tell the target too high a floor. */
-  synchronized Message add(ActorCell sender, MessageSent unnumbered, TraceContext trace) {
-    return note(sender, new MessageSent(host.journal().newNumber(), unnumbered.call(), unnumbered.toActor()), trace);
+  synchronized Message add(ActorCell sender, MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
+    long number = host.journal().newNumber();
+    return note(sender, new MessageSent(number, unnumbered.call(), unnumbered.toActor()),
+        expected == null ? null : expected.numbered(number), trace);
   }
 
-  /** Notes a message from the journal. Those of one sender come in their order. */
-  synchronized void restore(ActorCell sender, MessageSent message, TraceContext trace) {
-    durable(note(sender, message, trace));
+  /** Notes the outbox of an actor from the journal. */
+  synchronized void restore(ActorCell sender, ActorData data) {
+    for (MessageSent fact : data.outbox()) {
+      Message message = note(sender, fact, data.outcomes().of(fact.number()), data.traces().of(fact));
+      AttemptFailed latest = data.outcomes().failureOf(fact.number());
+      if (latest != null) {
+        message.task.failures = latest.failures();
+        message.task.counts.waits(loop.nowMs() - Math.max(0, loop.wallMs() - latest.atMs()), "The task "
+            + fact.call().object() + "." + fact.call().op() + " of '" + sender.name + "' has failed: "
+            + latest.error());
+        pause(message, latest.leftMs(loop.wallMs()));
+      }
+      durable(message);
+    }
   }
 
-  private Message note(ActorCell sender, MessageSent fact, TraceContext trace) {
-    Target target = targets.computeIfAbsent(fact.call().object(), Target::new);
-    Lane lane = target.lanes.computeIfAbsent(sender, first -> new Lane(sender, target));
-    Message message = new Message(fact, trace, lane, loop.nowMs());
+  private Message note(ActorCell sender, MessageSent fact, OutcomeExpected expected, TraceContext trace) {
+    String name = fact.call().object();
+    OpenTask task = expected == null ? null
+        : expected.task().map(terms -> new OpenTask(terms, sender.counts.tasks(name))).orElse(null);
+    Target target = (task == null ? targets : tasks).computeIfAbsent(name, first -> new Target(name, task != null));
+    Lane lane = target.lanes.computeIfAbsent(task == null ? sender : fact.number(),
+        key -> new Lane(key, sender, target));
+    Message message = new Message(fact, expected, task, trace, lane, loop.nowMs());
     lane.messages.add(message);
     if (lane.messages.size() == 1) {
       target.byAge.add(lane);
     }
-    sender.counts.waiting.incrementAndGet();
+    (task == null ? sender.counts.waiting : task.counts.open).incrementAndGet();
     sender.messages++;
     return message;
   }
@@ -252,8 +190,9 @@ final class MessageRelay {
   }
 
   private static void offer(Lane lane) {
-    if (!lane.isUnderWay && !lane.messages.isEmpty() && lane.messages.element().isDurable
-        && !lane.messages.element().isWithdrawn) {
+    Message next = lane.messages.peek();
+    if (!lane.isUnderWay && next != null && next.isDurable && !next.isWithdrawn
+        && (next.task == null || !next.task.pauses())) {
       lane.target.ready.add(lane);
     }
   }
@@ -263,7 +202,18 @@ final class MessageRelay {
     List<Target> all;
     synchronized (this) {
       hasStarted = true;
-      all = List.copyOf(targets.values());
+      all = Stream.concat(targets.values().stream(), tasks.values().stream()).toList();
+    }
+    deliverAll(all.iterator());
+  }
+
+  /** Tasks may have got their code. */
+  void classesChanged() {
+    List<Target> all;
+    synchronized (this) {
+      all = List.copyOf(tasks.values());
+      all.stream().flatMap(target -> target.lanes.values().stream()).map(lane -> lane.messages.element())
+          .filter(message -> message.task.trouble != null).forEach(this::endPause);
     }
     deliverAll(all.iterator());
   }
@@ -291,15 +241,29 @@ final class MessageRelay {
     }
   }
 
-  /** The sender was dropped, and its outbox with it. */
-  synchronized void forget(ActorCell sender, Collection<MessageSent> outbox) {
-    for (MessageSent message : outbox) {
-      Target target = targets.get(message.call().object());
-      Lane lane = target == null ? null : target.lanes.get(sender);
-      if (lane != null) {
-        remove(lane, lane.messages::clear);
+  /** The sender was dropped, and its outbox with it; or it has cancelled these tasks. */
+  void forget(ActorCell sender, Collection<MessageSent> outbox) {
+    List<Attempt> running = new ArrayList<>(0);
+    synchronized (this) {
+      for (MessageSent message : outbox) {
+        Lane lane = laneOf(sender, message);
+        if (lane != null && lane.target.isCode && lane.messages.element().attempt != null) {
+          running.add(lane.messages.element().attempt);
+        }
+        if (lane != null) {
+          remove(lane, lane.messages::clear);
+        }
       }
     }
+    running.forEach(Attempt::cancel);
+  }
+
+  /** Null if it has none any more. */
+  private Lane laneOf(ActorCell sender, MessageSent message) {
+    Target code = tasks.get(message.call().object());
+    Lane ofTask = code == null ? null : code.lanes.get(message.number());
+    Target object = targets.get(message.call().object());
+    return ofTask != null || object == null ? ofTask : object.lanes.get(sender);
   }
 
   /** Removes messages of a lane, and then what has none left. */
@@ -308,14 +272,18 @@ final class MessageRelay {
     target.byAge.remove(lane);
     target.ready.remove(lane);
     int before = lane.messages.size();
+    OpenTask task = lane.messages.element().task;
     removal.run();
     int count = before - lane.messages.size();
-    lane.sender.counts.waiting.addAndGet(-count);
+    (task == null ? lane.sender.counts.waiting : task.counts.open).addAndGet(-count);
+    if (task != null && count > 0) {
+      task.endPause();
+    }
     lane.sender.messages -= count;
     if (!lane.messages.isEmpty()) {
       target.byAge.add(lane);
-    } else if (target.lanes.remove(lane.sender, lane) && target.lanes.isEmpty()) {
-      targets.remove(target.name);
+    } else if (target.lanes.remove(lane.key, lane) && target.lanes.isEmpty()) {
+      (target.isCode ? tasks : targets).remove(target.name);
     }
   }
 
@@ -323,18 +291,27 @@ final class MessageRelay {
 
   private void deliver(Target target) {
     for (Round round : nextRounds(target)) {
-      round.attempts.stream().filter(attempt -> !attempt.answer().isComplete())
-          .forEach(attempt -> host.deliver(attempt, attempt.before != null));
+      round.attempts.stream().filter(attempt -> !attempt.answer().isComplete()).forEach(this::send);
       ActorShard shard = round.lane.sender.shard;
       Future.join(round.attempts.stream().map(Attempt::answer).toList())
           .onComplete(answered -> shard.loop().run(() -> tellSender(round)));
     }
   }
 
+  private void send(Attempt attempt) {
+    if (attempt instanceof TaskRun run) {
+      run.code.run(run);
+    } else {
+      host.deliver(attempt, attempt.before != null);
+    }
+  }
+
   /** The earliest messages leave first: the target has to keep the answers of all later ones until then. */
   private synchronized List<Round> nextRounds(Target target) {
     List<Round> rounds = new ArrayList<>(1);
-    while (hasStarted && !closed && !target.pauses && target.underWay < MOST_UNDER_WAY && !target.ready.isEmpty()) {
+    TaskCode code = target.isCode ? classes.tasks(target.name) : null;
+    while (hasStarted && !closed && !target.pauses && target.underWay < MOST_UNDER_WAY && !target.ready.isEmpty()
+        && (code != null || !target.isCode)) {
       Lane lane = target.ready.pollFirst();
       List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
       long floor = target.byAge.first().first();
@@ -346,8 +323,8 @@ final class MessageRelay {
           break;
         }
         latest = message.attempt != null && latest == null ? message.attempt
-            : new Attempt(message.fact, message.trace, lane.sender, loop.nowMs() - message.sinceMs, floor, latest,
-                layout);
+            : target.isCode ? new TaskRun(message, lane.sender, code)
+            : new Attempt(message, lane.sender, loop.nowMs() - message.sinceMs, floor, latest, layout);
         message.attempt = latest;
         attempts.add(latest);
       }
@@ -362,7 +339,7 @@ final class MessageRelay {
   private void tellSender(Round round) {
     ActorCell cell = round.lane.sender;
     boolean isStale = closed || cell.shard.table().journal().refusal(true) != null; // as after the end of a term
-    if (isStale || cell.isRemoved || !round.attempts.get(0).isFinal()) {
+    if (isStale || cell.isRemoved || !round.attempts.get(0).hasNews()) {
       end(round, 0);
       return;
     }
@@ -370,7 +347,7 @@ final class MessageRelay {
     int[] told = {0};
     sender.runtime.inKeptTurn(() -> {
       for (Attempt attempt : round.attempts) {
-        if (!attempt.isFinal() || !sender.object().delivered(attempt.message, attempt.failure())) {
+        if (!attempt.hasNews() || !attempt.tell(sender.object())) {
           break;
         }
         told[0]++;
@@ -385,7 +362,11 @@ final class MessageRelay {
     synchronized (this) {
       target.underWay -= round.attempts.size();
       lane.isUnderWay = false;
-      if (!lane.messages.isEmpty()) { // else its sender was dropped
+      if (!lane.messages.isEmpty() && delivered == 0 && round.attempts.get(0) instanceof TaskRun run) {
+        Message message = lane.messages.element();
+        message.attempt = run.hasNews() && !run.isStored() ? run : null; // code does not run again for a full disk
+        pause(message, message.task.after(run));
+      } else if (!lane.messages.isEmpty()) { // else its sender was dropped
         lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
         long last = delivered == 0 ? 0 : round.attempts.get(delivered - 1).message.number();
         remove(lane, () -> {
@@ -410,7 +391,7 @@ final class MessageRelay {
   }
 
   private void noteDelivered(Attempt attempt) {
-    if (attempt.leavesPartition()) {
+    if (attempt.leavesPartition() && !(attempt instanceof TaskRun)) {
       latestDelivered.merge(attempt.layout.partitionOf(attempt.target().name()), attempt.message.number(), Math::max);
     }
   }
@@ -431,33 +412,70 @@ final class MessageRelay {
     }
   }
 
+  private void pause(Message task, long forMs) {
+    if (!closed) {
+      task.task.pause(loop.after(forMs, () -> {
+        synchronized (this) {
+          endPause(task);
+        }
+        deliver(task.lane.target);
+      }));
+    }
+  }
+
+  private void endPause(Message task) {
+    task.task.endPause();
+    offer(task.lane);
+  }
+
   // ---------------------------------------------------------------- an operator looks at them
 
   /** Those of the outbox that are not simply on their way, the earliest of each target first. */
   synchronized List<Message> waiting(ActorCell sender, Collection<MessageSent> outbox) {
-    return outbox.stream().map(message -> targets.get(message.call().object())).filter(Objects::nonNull).distinct()
-        .map(target -> target.lanes.get(sender)).filter(lane -> lane != null && waits(lane))
+    return outbox.stream().map(message -> laneOf(sender, message)).filter(Objects::nonNull).distinct()
+        .filter(this::waits)
         .flatMap(lane -> lane.messages.stream()).filter(message -> message.isDurable)
         // one that was taken stays in its lane while a later one of its round waits at the target
         .filter(message -> message.attempt == null || !message.attempt.answer().succeeded()).toList();
   }
 
   private boolean waits(Lane lane) {
-    return lane.target.trouble != null || loop.nowMs() - lane.messages.element().sinceMs >= StallWatch.NOTABLE_MS;
+    Message first = lane.messages.element();
+    return troubleOf(first) != null || first.task != null && first.task.failures > 0
+        || loop.nowMs() - first.sinceMs >= StallWatch.NOTABLE_MS;
+  }
+
+  /** Why it cannot be delivered, or run; null if nothing is known. */
+  private String troubleOf(Message message) {
+    Target target = message.lane.target;
+    return !target.isCode ? target.trouble
+        : classes.tasks(target.name) == null ? ActorClasses.missingTasks(target.name) : message.task.trouble;
   }
 
   /** Tells the name of each actor that has such messages. */
   synchronized void sendersThatWait(Consumer<String> taker) {
-    targets.values().forEach(target -> target.lanes.values().stream().filter(this::waits)
-        .forEach(lane -> taker.accept(lane.sender.name)));
+    Stream.concat(targets.values().stream(), tasks.values().stream()).forEach(target ->
+        target.lanes.values().stream().filter(this::waits).forEach(lane -> taker.accept(lane.sender.name)));
   }
 
-  synchronized FailedMessage shown(Message message) {
-    Lane lane = message.lane;
-    return new FailedMessage(lane.sender.name, Long.toString(message.fact.number()), true, Optional.empty(),
-        message.fact.call(), loop.nowMs() - message.sinceMs, 0,
-        lane.messages.peek() != message || lane.target.trouble == null ? "" : ActorObject.shown(lane.target.trouble),
-        "");
+  /** @param latest the attempt of a task that has failed last; null for none */
+  synchronized FailedMessage shown(Message message, AttemptFailed latest) {
+    String trouble = message.lane.messages.peek() == message ? troubleOf(message) : null;
+    return new FailedMessage(message.lane.sender.name, Long.toString(message.fact.number()), true, Optional.empty(),
+        message.fact.call(), loop.nowMs() - message.sinceMs, 0, trouble != null ? ActorObject.shown(trouble)
+            : latest == null ? "" : "attempt " + latest.failures() + " of " + message.task.terms.attempts()
+                + " has failed: " + latest.error(), "");
+  }
+
+  /** Whether an attempt of this task runs. */
+  synchronized boolean runs(ActorCell sender, MessageSent task) {
+    Lane lane = laneOf(sender, task);
+    return lane != null && lane.messages.element().attempt instanceof TaskRun run && run.isRunning();
+  }
+
+  /** The names of the tasks that wait for code which this host does not have. */
+  synchronized List<String> tasksWithoutCode() {
+    return tasks.keySet().stream().filter(name -> classes.tasks(name) == null).toList();
   }
 
   /** Why the latest message for this object has to be tried again; empty if none has. */
@@ -470,7 +488,11 @@ final class MessageRelay {
   void retry(List<Message> messages) {
     synchronized (this) {
       for (Message message : messages) {
-        message.attempt = message.lane.isUnderWay ? message.attempt : null;
+        if (message.task != null) {
+          endPause(message);
+        } else if (!message.lane.isUnderWay) {
+          message.attempt = null;
+        }
         message.lane.target.pauses = false;
       }
     }
@@ -557,7 +579,7 @@ final class MessageRelay {
 
   /** False also for a message of an earlier leader that was long under way. Its target may have forgotten it. */
   boolean hasSent(Call call) {
-    return !closed && call instanceof Attempt attempt && attempt.relay() == this;
+    return !closed && call instanceof Attempt attempt && attempt.from.shard.table().relay() == this;
   }
 
   /** For each type of sender, the message that has waited longest. */
@@ -576,7 +598,17 @@ final class MessageRelay {
     return shown;
   }
 
+  /** The next leader runs the tasks again, so those that run here are stopped. */
   void close() {
-    closed = true;
+    List<Attempt> running = new ArrayList<>();
+    synchronized (this) {
+      closed = true;
+      tasks.values().stream().flatMap(target -> target.lanes.values().stream()).map(lane -> lane.messages.element())
+          .forEach(message -> {
+            message.task.endPause();
+            Optional.ofNullable(message.attempt).ifPresent(running::add);
+          });
+    }
+    running.forEach(Attempt::cancel);
   }
 }

@@ -2,24 +2,42 @@ package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Turns a function such as {@code stock -> stock.reserve(2)} into the calls that it makes. */
 final class Recorder {
+  private static final Future<Value> NO_ANSWER = Future.failedFuture(
+      "a message or a reminder has no answer; to get one, use request or ask");
   private static final ClassValue<TypeModel> MODELS = new ClassValue<>() {
     @Override
     protected TypeModel computeValue(Class<?> declaration) {
       return TypeModel.of(declaration);
     }
   };
-  private static final Future<Value> NO_ANSWER = Future.failedFuture(
-      "a message or a reminder has no answer; to read from another object, use ask");
+  private static final ClassValue<TypeModel> OF_TASKS = new ClassValue<>() {
+    @Override
+    protected TypeModel computeValue(Class<?> declaration) {
+      return TypeModel.ofTasks(declaration);
+    }
+  };
+
+  /** A call of a proxy. @param arguments null for none @param returned by the proxy */
+  record Recorded(TypeModel type, OperationModel operation, Object[] arguments, Object returned) {
+    /** @throws BadArguments if an argument has no value */
+    ObjectCall to(String target) {
+      return new ObjectCall(target, operation.name(),
+          operation.inOneValue(TypedProxies.values(type, operation, arguments)));
+    }
+  }
 
   private Recorder() {
   }
@@ -29,17 +47,40 @@ final class Recorder {
     return MODELS.get(declaration);
   }
 
+  /** @throws IllegalArgumentException as {@link TypeModel#ofTasks} */
+  static TypeModel modelOfTasks(Class<?> declaration) {
+    return OF_TASKS.get(declaration);
+  }
+
   /** @throws BadArguments if the function calls no operation, or an argument has no value */
   static <T> List<ObjectCall> calls(Class<T> declaration, String target, Consumer<? super T> function) {
     List<ObjectCall> calls = new ArrayList<>(1);
-    function.accept(declaration.cast(TypedProxies.of(model(declaration), (operation, arguments) -> {
-      calls.add(new ObjectCall(target, operation.name(), operation.inOneValue(arguments)));
-      return NO_ANSWER;
-    })));
+    function.accept(declaration.cast(proxy(model(declaration), NO_ANSWER, call -> calls.add(call.to(target)))));
     if (calls.isEmpty()) {
       throw new BadArguments("the function for '" + target + "' has called no operation; call one on the proxy that "
           + "it is given");
     }
     return calls;
+  }
+
+  /** @param what the function is for, such as {@code a task} @throws BadArguments unless it makes exactly one call */
+  static Recorded one(TypeModel type, String what, Consumer<Object> function) {
+    List<Recorded> calls = new ArrayList<>(1);
+    function.accept(proxy(type, Promise.promise().future(), calls::add)); // a failed one would map to itself
+    if (calls.size() != 1) {
+      throw new BadArguments(what + " calls one method of " + type.name() + ", not " + calls.size() + "; call it on "
+          + "the proxy that the function is given");
+    }
+    return calls.get(0);
+  }
+
+  private static Object proxy(TypeModel type, Future<?> answer, Consumer<Recorded> taker) {
+    return TypedProxies.withObjects(type, (operation, arguments) -> {
+      Class<?> result = operation.method().getReturnType();
+      Object returned = result == Future.class ? answer
+          : result.isPrimitive() && result != void.class ? Array.get(Array.newInstance(result, 1), 0) : null;
+      taker.accept(new Recorded(type, operation, arguments, returned));
+      return returned;
+    });
   }
 }

@@ -255,7 +255,8 @@ public final class ReplayedActors {
   /** Tells the number and the sender of each message that is not delivered. Such actors are never on disk. */
   public synchronized void messages(BiConsumer<Long, String> taker) {
     packAllBut(0);
-    inHeap.values().forEach(actor -> actor.outbox().forEach(message -> taker.accept(message.number(), actor.name())));
+    inHeap.values().forEach(actor -> actor.withOutbox(data ->
+        data.outbox().forEach(message -> taker.accept(message.number(), actor.name()))));
   }
 
   /**

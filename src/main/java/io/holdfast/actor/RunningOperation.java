@@ -148,7 +148,7 @@ final class RunningOperation {
     if (waiting instanceof ReminderCall reminder) {
       return "the reminder '" + reminder.due().name() + "'";
     } else if (waiting.sender() instanceof Sender.Outbox) {
-      return waiting instanceof MessageRelay.Attempt attempt ? "a message of " + attempt.senderName() : "a message";
+      return waiting instanceof Attempt attempt ? "a message of " + attempt.senderName() : "a message";
     } else if (waiting.origin() != null) {
       return waiting.origin().object();
     }

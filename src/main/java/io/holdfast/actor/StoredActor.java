@@ -1,7 +1,6 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
-import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -35,9 +35,8 @@ public final class StoredActor {
   IdleActor.Keys onDisk;
   private final Made made;
   private Captured packed; // null before its first record, and while it has a runtime
-  private Summary summary = Summary.NOTHING; // this and the next two: as of its packing
-  private List<MessageSent> outbox = List.of();
-  private ActorTraces traces; // null if the outbox is empty
+  private Summary summary = Summary.NOTHING; // this and the next: as of its packing
+  private boolean hasMessages;
   private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
   private ActorObject object;
@@ -79,13 +78,17 @@ public final class StoredActor {
     return summary;
   }
 
-  List<MessageSent> outbox() {
-    return outbox;
-  }
-
-  /** Of the messages in the outbox. */
-  ActorTraces traces() {
-    return traces;
+  /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
+  void withOutbox(Consumer<ActorData> taker) {
+    if (hasMessages) {
+      ActorData data = new ActorData();
+      for (Object fact : packed.facts()) {
+        if (ActorObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
+          data.apply(own);
+        }
+      }
+      taker.accept(data);
+    }
   }
 
   /** Applies its next record. It has a runtime from now on, unless it is broken. */
@@ -116,8 +119,7 @@ public final class StoredActor {
       whyBroken = runtime.whyEnded();
       packed = whyBroken != null ? Captured.asItWasKept(made) : withSessions(pack(made, runtime.capture()), lives);
       summary = whyBroken != null ? OF_BROKEN : object.summary();
-      outbox = whyBroken != null ? List.of() : List.copyOf(object.data().outbox());
-      traces = outbox.isEmpty() ? null : object.data().traces();
+      hasMessages = whyBroken == null && !object.data().outbox().isEmpty();
       runtime = null;
       object = null;
     }
@@ -139,7 +141,7 @@ public final class StoredActor {
 
   /** Whether the packed actor may go to disk: a new leader need not do anything about it at once. */
   boolean mayLeave() {
-    return whyBroken == null && summary.bytes() > 0 && outbox.isEmpty() && !mayReferToAnonymous(packed);
+    return whyBroken == null && summary.bytes() > 0 && !hasMessages && !mayReferToAnonymous(packed);
   }
 
   // ---------------------------------------------------------------- the packed form

@@ -97,7 +97,7 @@ final class WorkerTurn {
 
   /** Completes on any thread. */
   Future<Value> run() {
-    if (method.equals(REFUSED) && !(call instanceof MessageRelay.Attempt)) {
+    if (method.equals(REFUSED) && !(call instanceof Attempt)) {
       throw new Denied("only the host calls " + call + "; call a method of the actor");
     }
     send();

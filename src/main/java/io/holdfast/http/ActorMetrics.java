@@ -2,13 +2,17 @@ package io.holdfast.http;
 
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.TaskUse;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -16,7 +20,9 @@ import java.util.stream.Collectors;
 final class ActorMetrics {
   private final MeterRegistry registry;
   private final Map<String, List<Meter>> meters = new HashMap<>();
+  private final Map<List<String>, List<Meter>> metersOfTasks = new HashMap<>();
   private volatile Map<String, ActorUse> latest = Map.of();
+  private volatile Map<List<String>, TaskUse> latestTasks = Map.of(); // by type and name
 
   ActorMetrics(MeterRegistry registry) {
     this.registry = registry;
@@ -25,9 +31,32 @@ final class ActorMetrics {
   /** Call it before each scrape, from one thread at a time. */
   void update(List<ActorUse> types) {
     latest = types.stream().collect(Collectors.toMap(ActorUse::type, use -> use));
-    List.copyOf(meters.keySet()).stream().filter(type -> !latest.containsKey(type))
-        .forEach(gone -> meters.remove(gone).forEach(registry::remove));
-    latest.keySet().forEach(type -> meters.computeIfAbsent(type, this::register));
+    keep(meters, latest.keySet(), this::register);
+    Map<List<String>, TaskUse> tasks = new HashMap<>();
+    types.forEach(type -> type.tasks().forEach(use -> tasks.put(List.of(type.type(), use.name()), use)));
+    latestTasks = tasks;
+    keep(metersOfTasks, tasks.keySet(), this::registerTasks);
+  }
+
+  private <K> void keep(Map<K, List<Meter>> registered, Set<K> wanted, Function<K, List<Meter>> register) {
+    List.copyOf(registered.keySet()).stream().filter(key -> !wanted.contains(key))
+        .forEach(gone -> registered.remove(gone).forEach(registry::remove));
+    wanted.forEach(key -> registered.computeIfAbsent(key, register));
+  }
+
+  private List<Meter> registerTasks(List<String> key) {
+    Tags tags = Tags.of("type", key.get(0), "task", key.get(1));
+    return List.of(gaugeOfTasks(key, tags.and("state", "running"), TaskUse::running),
+        gaugeOfTasks(key, tags.and("state", "waiting"), TaskUse::waiting),
+        gaugeOfTasks(key, tags.and("state", "retrying"), TaskUse::retrying),
+        FunctionCounter.builder("holdfast.actor.task.attempts.failed", this,
+            metrics -> metrics.latestTasks.get(key).failedAttempts()).tags(tags)
+            .description("Attempts of tasks that have failed").register(registry));
+  }
+
+  private Meter gaugeOfTasks(List<String> key, Tags tags, ToDoubleFunction<TaskUse> value) {
+    return Gauge.builder("holdfast.actor.tasks", this, metrics -> value.applyAsDouble(metrics.latestTasks.get(key)))
+        .tags(tags).description("Tasks that have not ended").register(registry);
   }
 
   private List<Meter> register(String type) {

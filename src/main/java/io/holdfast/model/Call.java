@@ -102,7 +102,7 @@ public abstract class Call {
    * <p>Called on the object's context, at most once, and must be fast. An object whose type cannot undo does not ask.
    */
   public HoldfastException refusalOf(Value result) {
-    return null;
+    return RequestResults.refusalOf(this, result);
   }
 
   /**
@@ -377,6 +377,11 @@ public abstract class Call {
     if (action != null) {
       action.run();
     }
+  }
+
+  /** Whether {@link #cancel} was called. */
+  public final synchronized boolean isCancelled() {
+    return cancelled;
   }
 
   /** The caller is gone. Cancels the call, unless the caller has repeated it elsewhere and waits there. */

@@ -3,6 +3,7 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
@@ -98,6 +99,9 @@ final class Conversions {
     if (Value.class.isAssignableFrom(raw)) {
       return raw == Value.class ? Conversion.of("any value", value -> value, Value.class::cast)
           : Conversion.of(kind(raw), raw::cast, Value.class::cast);
+    }
+    if (raw == HoldfastException.class) {
+      return ErrorConversion.INSTANCE;
     }
     if (OPEN.contains(raw)) {
       return Conversion.of("any value", value -> raw.cast(JavaValues.toJava(value)), JavaValues::toValue);

@@ -41,6 +41,7 @@ public final class OperationModel {
   private final boolean reads;
   private final boolean grows;
   private final boolean shrinks;
+  private final boolean isInternal;
   private final List<String> python;
   private final List<String> formerly;
   private final OperationModel former; // see FormerArguments; null for most
@@ -69,6 +70,7 @@ public final class OperationModel {
     reads = declared != null && declared.reads();
     grows = declared != null && declared.grows();
     shrinks = declared != null && declared.shrinks();
+    isInternal = method.isAnnotationPresent(Internal.class);
     python = declared == null ? List.of() : List.of(declared.python());
     formerly = declared == null ? List.of() : List.of(declared.formerly());
     try {
@@ -101,7 +103,8 @@ public final class OperationModel {
   }
 
   /** See {@link #passedOn}. */
-  private OperationModel(String typeName, String name, String doc, boolean reads) {
+  private OperationModel(String typeName, String name, String doc, boolean reads, boolean isInternal) {
+    this.isInternal = isInternal;
     this.name = name;
     this.doc = doc;
     this.reads = reads;
@@ -125,10 +128,16 @@ public final class OperationModel {
    * {@link #run}: the object's stand-in passes the call on.
    */
   public static OperationModel passedOn(String typeName, String name, String doc, boolean reads) {
-    return new OperationModel(typeName, name, doc, reads);
+    return new OperationModel(typeName, name, doc, reads, false);
   }
 
-  private static Type resultType(Method method) {
+  /** The same for an {@link Internal} one. */
+  public static OperationModel passedOnInternally(String typeName, String name) {
+    return new OperationModel(typeName, name, "", false, true);
+  }
+
+  /** What the method returns, or its Future. */
+  public static Type resultType(Method method) {
     Type type = method.getGenericReturnType();
     if (method.getReturnType() != Future.class) {
       return type;
@@ -167,6 +176,11 @@ public final class OperationModel {
   /** See {@link Operation#shrinks}. */
   public boolean shrinks() {
     return shrinks;
+  }
+
+  /** See {@link Internal}. */
+  public boolean isInternal() {
+    return isInternal;
   }
 
   /** See {@link Operation#python}. */
@@ -299,12 +313,19 @@ public final class OperationModel {
     }
     Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {
-      values[i] = models.get(i).conversion().toValue(objects[i]);
-      if (triesArguments) {
-        RoundTrip.requireArrives(objects[i], values[i], models.get(i).conversion());
-      }
+      values[i] = argument(i, objects[i]);
     }
     return Arguments.positional(values);
+  }
+
+  /** One of them, by its position. */
+  public Value argument(int index, Object object) {
+    Conversion conversion = parameters.models().get(index).conversion();
+    Value value = conversion.toValue(object);
+    if (triesArguments) {
+      RoundTrip.requireArrives(object, value, conversion);
+    }
+    return value;
   }
 
   /** The same arguments in one value, as {@link Arguments#of} takes it: by position, or by name if one is left out. */

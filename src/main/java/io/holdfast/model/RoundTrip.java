@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.model.CopyCheck.Kind;
 import io.holdfast.model.CopyCheck.Loss;
 import io.holdfast.value.Value;
@@ -35,7 +36,8 @@ final class RoundTrip {
 
   private static boolean isPlain(JavaType type, Predicate<Class<?>> containers, Set<JavaType> seen) {
     Class<?> raw = type.getRawClass();
-    if (ObjectContents.isScalar(raw) || raw == Object.class || Value.class.isAssignableFrom(raw) || !seen.add(type)) {
+    if (ObjectContents.isScalar(raw) || raw == Object.class || Value.class.isAssignableFrom(raw) || !seen.add(type)
+        || raw == HoldfastException.class) {
       return true;
     } else if (raw.isArray()) {
       return isPlain(type.getContentType(), containers, seen);

@@ -31,17 +31,18 @@ public final class TypeModel {
   private final String python;
   private final Class<?> declaration;
   private final Map<String, OperationModel> operations;
+  private final List<OperationModel> internal;
   private final Map<String, OperationModel> byOtherName = new HashMap<>();
   private final Map<Method, OperationModel> byMethod = new HashMap<>();
 
   private TypeModel(String name, String doc, String python, JavaType type, List<Method> methods, Conversions arguments,
-      Conversions results) {
+      Conversions results, boolean isOfTasks) {
     this.name = name;
     this.doc = doc;
     this.python = python;
     declaration = type.getRawClass();
     // A container such as a dict may hold values that only another language reads.
-    boolean isTried = declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
+    boolean isTried = isOfTasks || declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
     Map<String, OperationModel> byName = new LinkedHashMap<>();
     try {
       MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(declaration, MethodHandles.lookup());
@@ -59,6 +60,8 @@ public final class TypeModel {
       throw new IllegalArgumentException("the methods of " + declaration.getName() + " cannot be reached: "
           + e.getMessage(), e);
     }
+    internal = byName.values().stream().filter(OperationModel::isInternal).toList();
+    internal.forEach(operation -> byOtherName.put(operation.name(), byName.remove(operation.name())));
     operations = Collections.unmodifiableMap(byName);
   }
 
@@ -72,6 +75,7 @@ public final class TypeModel {
   public TypeModel(String name, String doc, Class<?> standIn, List<OperationModel> passedOn,
       OperationModel... unlisted) {
     Arrays.stream(unlisted).forEach(operation -> byOtherName.put(operation.name(), operation));
+    internal = Arrays.stream(unlisted).filter(OperationModel::isInternal).toList();
     this.name = name;
     this.doc = doc;
     python = "";
@@ -107,16 +111,39 @@ public final class TypeModel {
       bound[i] = TYPES.constructType(i < valueTypes.length ? valueTypes[i] : Value.class);
     }
     SharedType declared = declaration.getAnnotation(SharedType.class);
-    List<Method> methods = Arrays.stream(declaration.getMethods())
-        .filter(m -> m.isAnnotationPresent(Operation.class) || Modifier.isAbstract(m.getModifiers()) && !isOfObject(m))
-        .sorted(Comparator.comparing(Method::getName)).toList();
+    List<Method> methods = methodsOf(declaration);
     for (Method method : methods) {
       requireFuture(declaration, method);
     }
     return new TypeModel(declared == null ? Names.snakeCase(declaration.getSimpleName()) : declared.value(),
         declared == null ? "" : declared.doc(), declared == null ? "" : declared.python(),
         variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound), methods,
-        new Conversions(Conversions.TypeUse.DECLARED_PARAMETER), new Conversions(Conversions.TypeUse.ANY));
+        new Conversions(Conversions.TypeUse.DECLARED_PARAMETER), new Conversions(Conversions.TypeUse.ANY), false);
+  }
+
+  private static List<Method> methodsOf(Class<?> declaration) {
+    return Arrays.stream(declaration.getMethods())
+        .filter(m -> m.isAnnotationPresent(Operation.class) || Modifier.isAbstract(m.getModifiers()) && !isOfObject(m))
+        .sorted(Comparator.comparing(Method::getName)).toList();
+  }
+
+  /** Reads an interface of tasks, as {@link #of} does. Its methods need not return a Future. */
+  public static TypeModel ofTasks(Class<?> declaration) {
+    if (!declaration.isInterface()) {
+      throw new IllegalArgumentException(declaration.getName() + " is not an interface; declare its tasks in one");
+    }
+    return new TypeModel(Names.snakeCase(declaration.getSimpleName()), "", "", TYPES.constructType(declaration),
+        methodsOf(declaration), new Conversions(Conversions.TypeUse.ANY), new Conversions(Conversions.TypeUse.ANY),
+        true).withoutInternal();
+  }
+
+  /** Only actors refuse the calls of clients, so anywhere else the mark would protect nothing. */
+  private TypeModel withoutInternal() {
+    if (!internal.isEmpty()) {
+      throw new IllegalArgumentException(declaration.getName() + "." + internal.get(0).method().getName() + " is "
+          + "marked @Internal, which only an operation of an actor can be; remove the mark, and use permissions");
+    }
+    return this;
   }
 
   /**
@@ -131,7 +158,7 @@ public final class TypeModel {
 
   /** Reads an interface as {@link #of} does, and requires that each abstract method is marked {@link Operation}. */
   public static TypeModel ofMarked(Class<?> declaration) {
-    TypeModel model = of(declaration);
+    TypeModel model = of(declaration).withoutInternal();
     for (OperationModel operation : model.operations()) {
       if (!operation.method().isAnnotationPresent(Operation.class)) {
         throw new IllegalArgumentException(declaration.getName() + "." + operation.method().getName()
@@ -182,7 +209,7 @@ public final class TypeModel {
       }
     }
     return new TypeModel(name, "", "", TYPES.constructType(type), methods, new Conversions(Conversions.TypeUse.ANY),
-        new Conversions(Conversions.TypeUse.PLAIN_RESULT));
+        new Conversions(Conversions.TypeUse.PLAIN_RESULT), false).withoutInternal();
   }
 
   /** Also true if the class overrides the method: {@code toString} is never an operation. */
@@ -215,7 +242,12 @@ public final class TypeModel {
     return declaration;
   }
 
-  /** All operations, by name. */
+  /** The operations that are {@link Internal}. They are found by their names, but not listed. */
+  public List<OperationModel> internal() {
+    return internal;
+  }
+
+  /** All other operations, by name. */
   public Collection<OperationModel> operations() {
     return operations.values();
   }

@@ -16,11 +16,17 @@ public final class TypedProxies {
 
   /** @param calls gets each operation with its arguments; its answer is converted to what the method returns */
   public static Object of(TypeModel model, BiFunction<OperationModel, Arguments, Future<Value>> calls) {
+    return withObjects(model, (operation, arguments) ->
+        calls.apply(operation, values(model, operation, arguments)).map(operation::resultObject));
+  }
+
+  /** The same without conversions. */
+  public static Object withObjects(TypeModel model, BiFunction<OperationModel, Object[], Object> calls) {
     Class<?> type = model.declaration();
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
       OperationModel operation = model.operation(method);
       if (operation != null) {
-        return calls.apply(operation, values(model, operation, arguments)).map(operation::resultObject);
+        return calls.apply(operation, arguments);
       } else if (method.isDefault()) {
         return InvocationHandler.invokeDefault(proxy, method, arguments);
       }
@@ -32,7 +38,8 @@ public final class TypedProxies {
     });
   }
 
-  private static Arguments values(TypeModel model, OperationModel operation, Object[] arguments) {
+  /** @throws BadArguments if one has no value */
+  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments) {
     try {
       return operation.arguments(arguments);
     } catch (IllegalArgumentException e) {

@@ -14,6 +14,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A type that a host can make objects of. Immutable. */
@@ -133,7 +134,7 @@ public final class ObjectType {
   }
 
   private static void requireNoneOfEveryObject(TypeModel model) {
-    for (OperationModel operation : model.operations()) {
+    for (OperationModel operation : Stream.concat(model.operations().stream(), model.internal().stream()).toList()) {
       // classes that are older than change_options may have one of their own
       if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")) {
         String method = operation.method() == null ? model.name() + "." + operation.name()

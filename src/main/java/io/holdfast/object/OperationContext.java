@@ -52,7 +52,7 @@ public final class OperationContext {
    * @param code as {@link ObjectEnvironment#codeContext}
    * @param call null if no call has led to the code
    */
-  OperationContext(ContextInternal code, Origin origin, String operation, Call call) {
+  public OperationContext(ContextInternal code, Origin origin, String operation, Call call) {
     this.operation = operation;
     object = Names.isAnonymous(origin.object()) ? "~" : origin.object(); // such a name is a capability
     CallSpan span = call == null ? null : call.span();

@@ -20,9 +20,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param lastFailure the latest of those; empty once no failed message is kept any more
  * @param kept how many failed messages and reminders they keep, also of earlier leaders; never null
  * @param stalls the operations that have run longest, if for a second or more; at most three
+ * @param tasks those that they have made, sorted by name
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
-    Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls) {
+    Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls,
+    List<TaskUse> tasks) {
   private static final int MOST_STALLS = 3;
 
   /**
@@ -36,18 +38,21 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     public static final long STUCK_MS = 30_000;
   }
 
-  /** Hosts of version 0.3 keep no failed messages, and tell no stalls. */
+  /** Hosts of version 0.3 keep no failed messages, and tell no stalls and no tasks. */
   public ActorUse {
     kept = kept == null ? 0 : kept;
     stalls = stalls == null ? List.of()
         : stalls.stream().sorted(Comparator.comparingLong(Stall::sinceMs).reversed()).limit(MOST_STALLS).toList();
+    tasks = tasks == null ? List.of() : List.copyOf(tasks.stream()
+        .collect(Collectors.toMap(TaskUse::name, use -> use, TaskUse::plus, TreeMap::new)).values());
   }
 
-  /** Without kept messages and stalls. */
+  /** Without kept messages, stalls and tasks. */
   public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
       long failed, Optional<Overview.Event> lastFailure) {
-    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, 0L, List.of());
+    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, 0L, List.of(), List.of());
   }
+
   /** Adds up what several partitions say of the same types. The result is sorted by type. */
   @ApiStatus.Internal
   public static List<ActorUse> merge(Stream<ActorUse> all) {
@@ -60,6 +65,7 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     return new ActorUse(type, actors + other.actors, loaded + other.loaded, onDisk + other.onDisk,
         waiting + other.waiting, Stream.concat(delay.stream(), other.delay.stream()).max(byAge),
         failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge),
-        kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList());
+        kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList(),
+        Stream.concat(tasks.stream(), other.tasks.stream()).toList());
   }
 }

@@ -189,6 +189,19 @@ public final class TopCommand implements CliCommand {
         out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
       }
     }
+    if (overview.actors().stream().anyMatch(use -> !use.tasks().isEmpty())) {
+      out.println();
+      printTasks(out, overview.actors());
+    }
+  }
+
+  private static void printTasks(PrintStream out, List<ActorUse> types) {
+    TextTable tasks = new TextTable("TASKS", "OF", "RUNNING", "WAITING", "RETRYING", "FAILED ATTEMPTS");
+    types.forEach(type -> type.tasks().forEach(use -> tasks.add(use.name(), type.type(), use.running(), use.waiting(),
+        use.retrying(), use.failedAttempts())));
+    tasks.print(out);
+    types.forEach(type -> type.tasks().forEach(use -> use.lastError().ifPresent(error ->
+        out.println(TextTable.plain(Ages.text(error.agoMs()) + " ago: " + error.text())))));
   }
 
   /** Those that are kept. A host of version 0.3 only counts them. */

@@ -98,8 +98,12 @@ public final class ServeCommand implements CliCommand {
       description = "Run the actors of these classes of yours; repeatable. docs/actors.md shows how.")
   private List<String> actors;
 
+  @Option(names = "--tasks", paramLabel = "CLASS[:N]", split = ",",
+      description = "Run the tasks of actors with this class of yours, at most N at once (default 100); repeatable.")
+  private List<String> tasks;
+
   @Option(names = "--classpath", paramLabel = "PATH",
-      description = "Jars and directories with the classes of --deploy and --actors.")
+      description = "Jars and directories with the classes of --deploy, --actors and --tasks.")
   private List<String> classpath;
 
   @Option(names = "--cluster", paramLabel = "HOST:PORT", arity = "0..1", fallbackValue = "cluster.xml",
@@ -209,6 +213,7 @@ public final class ServeCommand implements CliCommand {
     settings.override(Setting.DECLARE, declare, "--declare");
     settings.override(Setting.DEPLOY, deploy, "--deploy");
     settings.override(Setting.ACTORS, actors, "--actors");
+    settings.override(Setting.TASKS, tasks, "--tasks");
     settings.override(Setting.CLASSPATH, classpath, "--classpath");
     settings.override(Setting.CLUSTER, cluster, "--cluster");
     if (clusterHost != null) {

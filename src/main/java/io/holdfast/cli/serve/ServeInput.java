@@ -142,6 +142,7 @@ final class ServeInput {
         settings.source(Setting.CLASSPATH), terminal))).ifPresent(classes -> {
           settings.texts(Setting.DEPLOY).forEach(text -> attempt(() -> deploy(text, classes)));
           settings.texts(Setting.ACTORS).forEach(name -> attempt(() -> addActors(name.strip(), classes)));
+          settings.texts(Setting.TASKS).forEach(text -> attempt(() -> addTasks(text.strip(), classes)));
         });
     settings.texts(Setting.DECLARE).forEach(text -> attempt(() -> declare(text)));
     types().forEach(type -> typesByName.put(type.name(), type));
@@ -220,6 +221,10 @@ final class ServeInput {
 
   private void addActors(String name, DeployedClasses classes) {
     actors = classes.actors(actors, name, settings.source(Setting.ACTORS));
+  }
+
+  private void addTasks(String text, DeployedClasses classes) {
+    actors = classes.tasks(actors, text, settings.source(Setting.TASKS));
   }
 
   /** The classes of actors. They have been checked. */

@@ -8,6 +8,8 @@ import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import java.io.File;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -17,14 +19,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Finds the classes of {@code --deploy} and {@code --actors} on the {@code --classpath}. Only whoever starts the host
- * can name a class; clients cannot.
+ * Finds the classes of {@code --deploy}, {@code --actors} and {@code --tasks} on the {@code --classpath}. Only whoever
+ * starts the host can name a class; clients cannot.
  */
 @ApiStatus.Internal
 public final class DeployedClasses {
@@ -72,8 +75,8 @@ public final class DeployedClasses {
   }
 
   /** The actors so far, and those of one more class. */
-  @SuppressWarnings("unchecked") public // checked here
-  Actors actors(Actors before, String name, String source) {
+  @SuppressWarnings("unchecked") // checked here
+  public Actors actors(Actors before, String name, String source) {
     Function<String, UsageException> refused = why -> UsageException.unusable(source, name, why);
     Class<?> found = load(name, refused);
     if (!Actor.class.isAssignableFrom(found)) {
@@ -86,6 +89,44 @@ public final class DeployedClasses {
     } catch (IllegalArgumentException | LinkageError e) {
       throw refused.apply(e.getMessage());
     }
+  }
+
+  /** The actors so far, with an instance of one more class for the tasks of each of its own interfaces. */
+  public Actors tasks(Actors before, String text, String source) {
+    Function<String, UsageException> refused = why -> UsageException.unusable(source, text, why);
+    String[] parts = text.split(":", 2);
+    if (parts.length > 1 && !parts[1].matches("\\d{1,9}")) {
+      throw refused.apply("give CLASS, or CLASS:N with the number of tasks that may run at once");
+    }
+    Class<?> found = load(parts[0], refused);
+    List<Class<?>> interfaces = Stream.<Class<?>>iterate(found, Objects::nonNull, Class::getSuperclass)
+        .flatMap(type -> Stream.of(type.getInterfaces())).filter(type -> !type.getModule().isNamed()).distinct()
+        .toList();
+    if (found.isInterface() || interfaces.isEmpty() || Actor.class.isAssignableFrom(found)) {
+      throw refused.apply("this is no class that implements an interface of tasks; give the one that does");
+    }
+    try {
+      Constructor<?> constructor = found.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      Object instance = constructor.newInstance();
+      Actors all = before;
+      for (Class<?> type : interfaces) {
+        all = withTasks(all, type, instance, parts);
+      }
+      all.types();
+      return all;
+    } catch (InvocationTargetException e) {
+      throw refused.apply("its constructor has failed: " + Terminal.oneLine(String.valueOf(e.getCause())));
+    } catch (ReflectiveOperationException e) {
+      throw refused.apply("the class is abstract, or has no constructor without parameters; give one that has");
+    } catch (IllegalArgumentException | LinkageError e) {
+      throw refused.apply(e.getMessage());
+    }
+  }
+
+  private static <T> Actors withTasks(Actors before, Class<T> type, Object instance, String[] parts) {
+    return parts.length == 1 ? before.withTasks(type, type.cast(instance))
+        : before.withTasks(type, type.cast(instance), Integer.parseInt(parts[1]));
   }
 
   private Class<?> load(String name, Function<String, UsageException> refused) {

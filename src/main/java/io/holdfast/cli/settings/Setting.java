@@ -62,8 +62,11 @@ public enum Setting {
       "Objects of your own classes to create at the start: NAME=CLASS[,option=value…]."),
   ACTORS("actors", SettingKind.texts(), List.of(),
       "Your classes of actors, by their full names. Each needs a constructor without parameters."),
+  TASKS("tasks", SettingKind.texts(), List.of(),
+      "Your classes that implement interfaces of tasks, by their full names. Each needs a constructor without "
+          + "parameters. With CLASS:N, at most N tasks of each interface run at once, and not 100."),
   CLASSPATH("classpath", SettingKind.texts(), List.of(),
-      "Jars and directories with the classes of deploy and actors."),
+      "Jars and directories with the classes of deploy, actors and tasks."),
   CLUSTER("cluster.address", SettingKind.optionalText(), null,
       "This host's address in its cluster, HOST:PORT. Other hosts must be able to connect to it. Null: this host runs "
           + "alone."),

@@ -41,8 +41,9 @@ public final class NodeCall extends Call {
   /** Whether the answer fits a frame. */
   @Override
   public HoldfastException refusalOf(Value result) {
-    if (Weight.of(result, SURELY_SHORT) < SURELY_SHORT) {
-      return null;
+    HoldfastException ofActor = super.refusalOf(result);
+    if (ofActor != null || Weight.of(result, SURELY_SHORT) < SURELY_SHORT) {
+      return ofActor;
     }
     try {
       LinkMessage.result(id, result, true);

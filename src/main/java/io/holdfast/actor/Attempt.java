@@ -1,0 +1,129 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.RequestResults;
+import io.holdfast.model.Sender;
+import io.holdfast.object.KeptFailures;
+
+/** One attempt of the {@link MessageRelay} to deliver a message. */
+class Attempt extends PromisedCall {
+  /** Begins the holder of a message that waits for a class that can run it. A message holds nothing else. */
+  private static final String TO_ACTOR = "to an actor";
+  /** For an object that nobody has created. Meanwhile the message is tried every second, and holds the floors down. */
+  private static final long LONGEST_WAIT_FOR_OBJECT_MS = 3_600_000;
+
+  final MessageSent message;
+  final ActorCell from;
+  final Attempt before; // in its round; null for the first
+  final PartitionLayout layout; // when it was made
+  volatile boolean isWithdrawn;
+  private final OutcomeExpected expected; // null for a plain message
+  private final boolean mayWaitForObject;
+  private volatile boolean hasFoundOperation;
+
+  Attempt(MessageRelay.Message sent, ActorCell from, long ageMs, long floor, Attempt before, PartitionLayout layout) {
+    super(new CallData(CallTarget.of(sent.fact.call().object()), sent.fact.call().op(),
+        Arguments.of(sent.fact.call().args()),
+        new Caller(Sender.outbox(from.shard.table().host().partition(), layout.partitionOf(sent.fact.call().object()))
+            .session(), holder(sent, from), sent.fact.number(), floor), NO_DEADLINE, null, null, sent.trace));
+    mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
+    this.from = from;
+    message = sent.fact;
+    expected = sent.expected;
+    this.before = before;
+    this.layout = layout;
+    if (leavesPartition()) {
+      mayBeCopy(); // of what an earlier leader has sent
+    }
+  }
+
+  private static String holder(MessageRelay.Message sent, ActorCell from) {
+    String waits = sent.fact.toActor() && !handlesRefusal(sent.expected, from) ? TO_ACTOR : "";
+    return sent.expected != null && sent.expected.then().filter(Continuation::takesOutcome).isPresent()
+        ? waits + RequestResults.WANTED : waits;
+  }
+
+  private static boolean handlesRefusal(OutcomeExpected expected, ActorCell from) {
+    ActorClass code = from.shard.table().classes().find(from.counts.type);
+    return expected != null && expected.orElse().isPresent() || code != null && code.handlesRefusals();
+  }
+
+  /** Whether the call is a message that waits for a class that can read its arguments. */
+  static boolean waitsForCode(Call call) {
+    return call.sender() instanceof Sender.Outbox && call.caller().holder().startsWith(TO_ACTOR);
+  }
+
+  String senderName() {
+    return from.name;
+  }
+
+  /** Whether it brings the outcome of a request or a task to its sender. */
+  boolean isOutcome() {
+    return expected != null && expected.isOutcome();
+  }
+
+  final boolean leavesPartition() {
+    return sender() instanceof Sender.OtherOutbox;
+  }
+
+  @Override
+  public HoldfastException refusalOfTurn() {
+    return before == null || before.madeFacts() ? null : new Unavailable("an earlier message comes first");
+  }
+
+  /** The class of its target has the operation. Whatever is missing from now on, that operation misses. */
+  void foundOperation() {
+    hasFoundOperation = true;
+  }
+
+  /** Null if the target has taken the message. */
+  HoldfastException failure() {
+    return KeptFailures.unwrap((HoldfastException) answer().cause());
+  }
+
+  /** Whether its sender has something to store. */
+  boolean hasNews() {
+    return isFinal();
+  }
+
+  /** Has the sender store the {@link #hasNews news}, in a turn. @return whether the message has left the outbox */
+  boolean tell(ActorObject sender) {
+    return sender.delivered(message, answer().result(), failure());
+  }
+
+  /** Whether the target has taken or refused the message. Otherwise it may take it later. */
+  boolean isFinal() {
+    if (isWithdrawn && failure() instanceof Cancelled || waitsForObject()) {
+      return false;
+    } else if (leavesPartition()) { // where the type is known, an actor without its class is unavailable
+      String type = ActorNames.type(target().name());
+      return !(KeptFailures.mayBeOfTheWay((HoldfastException) answer().cause())
+          || failure() instanceof NoSuchObject && message.toActor() && !layout.actorTypes().containsKey(type));
+    }
+    boolean lacksClass = !hasFoundOperation
+        && (failure() instanceof NoSuchObject || failure() instanceof NoSuchOperation);
+    return madeFacts() || !(failure() instanceof Unavailable || lacksClass && message.toActor());
+  }
+
+  /** Somebody may yet create the target. A sender that handles the refusal is told instead. */
+  private boolean waitsForObject() {
+    boolean isMissing = answer().cause() instanceof NoSuchObject // another partition wraps one of the target's code
+        && (leavesPartition() || !hasFoundOperation && !madeFacts());
+    return isMissing && mayWaitForObject && !Names.isAnonymous(target().name()) && !handlesRefusal(expected, from);
+  }
+}

@@ -1,0 +1,297 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.actor.Buyer.Bank;
+import io.holdfast.actor.Buyer.Receipt;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.TaskUse;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TasksTest {
+  private static final Receipt PAID = new Receipt("r1", List.of(7));
+
+  /** Its charges end when the test says so. */
+  private final class SlowBank implements Bank {
+    @Override
+    public Future<Receipt> charge(String order) {
+      attempts.add(TaskAttempt.current());
+      times.add(kit.now());
+      charges.add(Promise.promise());
+      return isDown ? Future.failedFuture(new IllegalStateException("down")) : charges.get(charges.size() - 1).future();
+    }
+
+    @Override
+    public int count(String text) {
+      return text.length();
+    }
+
+    @Override
+    public void ring() {
+      throw new IllegalStateException("wrapped", new DoNotRetry("declined"));
+    }
+  }
+
+  private final Queue<Consumer<BuyerActor>> steps = new ArrayDeque<>();
+  private final Actors buyers = Actors.of(BuyerActor.class, () -> new BuyerActor(steps));
+  private final ActorKit<Buyer> kit = ActorKit.of(buyers.withTasks(Bank.class, new SlowBank(), 2), Buyer.class, "1");
+  private final List<TaskAttempt> attempts = new ArrayList<>();
+  private final List<Instant> times = new ArrayList<>();
+  private final List<Promise<Receipt>> charges = new ArrayList<>();
+  private boolean isDown;
+
+  private Future<Void> run(Consumer<BuyerActor> step) {
+    steps.add(step);
+    return kit.actor().run();
+  }
+
+  private List<String> notes() {
+    return kit.actor().notes().result();
+  }
+
+  private TaskUse use() {
+    return kit.use().tasks().get(0);
+  }
+
+  private static PlannedTask charge(BuyerActor actor) {
+    return actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::charged).orElse(Buyer::failed);
+  }
+
+  @Test
+  void theActorGoesOnAndIsUnloadedWhileItsTaskRuns() {
+    run(actor -> charge(actor).timeout(Duration.ofHours(3)));
+    assertThat(kit.actor().twice(1).result()).isEqualTo(2);
+    assertThat(kit.advance(Duration.ofHours(2)).use().loaded()).isZero();
+    assertThat(use().running()).isOne();
+    charges.get(0).complete(PAID);
+    assertThat(notes()).containsExactly("twice 1", PAID.toString());
+    assertThat(use().open()).isZero();
+  }
+
+  @Test
+  void aFailedOperationBeginsNoTask() {
+    run(actor -> {
+      charge(actor);
+      throw new IllegalStateException("no");
+    });
+    assertThat(attempts).isEmpty();
+  }
+
+  @Test
+  void pausesGrowAndTheCountAndTheIdSurviveRestarts() {
+    isDown = true;
+    run(actor -> charge(actor).attempts(5).pauses(Duration.ofSeconds(8), Duration.ofSeconds(32)));
+    assertThat(use()).extracting(TaskUse::retrying, TaskUse::failedAttempts).containsExactly(1L, 1L);
+    assertThat(kit.restart().failed()).singleElement().extracting(FailedMessage::error).asString()
+        .contains("attempt 1 of 5", "down");
+    assertThat(use().lastError().orElseThrow().text()).contains("bank.charge", "buyer/1", "down");
+    IntStream.range(0, 100).forEach(second -> kit.advance(Duration.ofSeconds(1)).restart());
+
+    assertThat(attempts).extracting(TaskAttempt::number).containsExactly(1, 2, 3, 4, 5);
+    assertThat(attempts).extracting(TaskAttempt::id).containsOnly(attempts.get(0).id());
+    List<Long> longest = List.of(8_000L, 16_000L, 32_000L, 32_000L);
+    IntStream.range(0, 4).forEach(i -> assertThat(Duration.between(times.get(i), times.get(i + 1)).toMillis())
+        .isBetween(longest.get(i) * 3 / 4, longest.get(i) + 1));
+    assertThat(notes()).containsExactly("Failed: java.lang.IllegalStateException: down");
+  }
+
+  @Test
+  void tasksThatFailTogetherComeBackApartAndHaveTheirOwnIds() {
+    isDown = true;
+    run(actor -> IntStream.range(0, 20).forEach(i -> charge(actor).attempts(2)));
+    kit.advance(Duration.ofSeconds(1));
+    assertThat(times.stream().distinct()).hasSizeGreaterThan(10);
+    assertThat(attempts.stream().map(TaskAttempt::id).distinct()).hasSize(20);
+  }
+
+  @Test
+  void anAttemptThatARestartCutsShortComesAgainAndOnlyThatOneCounts() {
+    run(actor -> charge(actor).attempts(1));
+    kit.restart();
+    assertThat(attempts).hasSize(2).containsOnly(attempts.get(0));
+    charges.get(0).complete(new Receipt("late", List.of()));
+    charges.get(1).complete(PAID);
+    assertThat(notes()).containsExactly(PAID.toString());
+  }
+
+  @Test
+  void anAttemptThatHangsEndsWithUnknownAndItsLateResultIsIgnored() {
+    run(actor -> charge(actor).timeout(Duration.ofSeconds(4)).attempts(2));
+    kit.advance(Duration.ofSeconds(10));
+    charges.forEach(charge -> charge.complete(PAID));
+    assertThat(charges).hasSize(2);
+    assertThat(notes()).singleElement().asString().startsWith("Unknown: bank.charge has not ended within 4000 ms");
+  }
+
+  @Test
+  void methodsMayBlockAndSayThatNoAttemptWouldHelp() {
+    run(actor -> {
+      actor.task(Bank.class, bank -> bank.count("abc")).then(Buyer::got);
+      actor.task(Bank.class, Bank::ring).then(Buyer::done).orElse(Buyer::failed);
+    });
+    assertThat(notes()).containsExactly("3", "Failed: java.lang.IllegalStateException: wrapped");
+  }
+
+  @Test
+  void onlySoManyRunAtOnce() {
+    run(actor -> IntStream.range(0, 5).forEach(i -> charge(actor).timeout(Duration.ofSeconds(4))));
+    kit.advance(Duration.ofSeconds(3));
+    assertThat(use()).extracting(TaskUse::running, TaskUse::waiting).containsExactly(2L, 3L);
+    charges.get(0).complete(PAID);
+    charges.get(1).complete(PAID);
+    kit.advance(Duration.ofSeconds(3));
+    assertThat(use()).as("waiting for a place is not part of the time limit")
+        .extracting(TaskUse::running, TaskUse::waiting, TaskUse::failedAttempts).containsExactly(2L, 1L, 0L);
+  }
+
+  @Test
+  void aNameCancelsATaskThatRunsPausesOrHasNotBegun() {
+    run(actor -> charge(actor).named("a"));
+    run(actor -> charge(actor).named("a"));
+    isDown = true;
+    run(actor -> charge(actor).named("b"));
+    run(actor -> {
+      charge(actor).named("c");
+      List.of("b", "c", "unknown").forEach(actor::cancelTask);
+    });
+    charges.get(0).complete(new Receipt("replaced", List.of()));
+    charges.get(1).complete(PAID);
+    kit.restart().advance(Duration.ofHours(1));
+    assertThat(attempts).hasSize(3);
+    assertThat(notes()).containsExactly(PAID.toString());
+  }
+
+  @Test
+  void anOutcomeThatIsOnItsWayIsStillDropped() {
+    List<Consumer<BuyerActor>> ways = List.of(actor -> actor.cancelTask("a"), BuyerActor::delete);
+    for (Consumer<BuyerActor> way : ways) {
+      run(actor -> charge(actor).named("a"));
+      run(actor -> {
+        actor.send(Buyer.class, "1", Buyer::run);
+        steps.add(later -> {
+          throw new Unavailable("holds up the later messages");
+        });
+      });
+      charges.get(charges.size() - 1).complete(PAID);
+      assertThat(kit.use().waiting()).as("the message and the outcome").isEqualTo(2);
+      run(way);
+      steps.add(actor -> { });
+      kit.restart().advance(Duration.ofSeconds(2));
+      assertThat(kit.use().waiting()).isZero();
+      assertThat(notes()).isEmpty();
+    }
+  }
+
+  @Test
+  void theTaskOfADeletedActorStillRunsButBringsItNotBack() {
+    isDown = true;
+    run(actor -> {
+      charge(actor);
+      actor.delete();
+    });
+    isDown = false;
+    kit.restart().advance(Duration.ofSeconds(1));
+    charges.get(1).complete(PAID);
+    assertThat(kit.isDeleted()).isTrue();
+    assertThat(kit.use().actors()).isZero();
+  }
+
+  @Test
+  void aTaskThatHasFailedForGoodIsKeptAndRetriedWithItsId() {
+    isDown = true;
+    run(actor -> actor.task(Bank.class, bank -> bank.charge("1")).attempts(1).then(Buyer::charged));
+    isDown = false;
+    FailedMessage failed = kit.restart().failed().get(0);
+    assertThat(failed.waits()).isFalse();
+    assertThat(failed.stack()).contains("SlowBank.charge");
+    kit.retry(failed);
+    charges.get(1).complete(PAID);
+    assertThat(attempts).hasSize(2).containsOnly(attempts.get(0));
+    assertThat(notes()).containsExactly(PAID.toString());
+  }
+
+  @Test
+  void anOperatorEndsAPauseOrDiscardsATaskThatRuns() {
+    isDown = true;
+    run(TasksTest::charge);
+    isDown = false;
+    kit.retry(kit.failed().get(0));
+    assertThat(use().running()).isOne();
+    kit.discard(kit.failed().get(0));
+    charges.get(1).complete(PAID);
+    assertThat(notes()).singleElement().asString().startsWith("Unknown: an operator has discarded bank.charge");
+    assertThat(use().open()).isZero();
+  }
+
+  /** An earlier version of the interface. */
+  static final class Earlier {
+    interface Bank {
+      void ring();
+    }
+  }
+
+  @Test
+  void withoutItsCodeATaskWaitsAndSaysSo() {
+    kit.restart(buyers);
+    run(actor -> charge(actor).attempts(1));
+    assertThat(kit.advance(Duration.ofDays(1)).failed()).singleElement().extracting(FailedMessage::error).asString()
+        .contains("no code for the tasks 'bank'", "serve --tasks");
+    kit.stub(Earlier.Bank.class, () -> { }).advance(Duration.ofMinutes(5));
+    assertThat(kit.failed().get(0).error()).contains("has no operation 'charge'");
+    kit.stub(Bank.class, new SlowBank());
+    charges.get(0).complete(PAID);
+    assertThat(notes()).containsExactly(PAID.toString());
+  }
+
+  @Test
+  void aResultThatCannotBeStoredGoesToOrElseWithoutAnotherAttempt() {
+    run(TasksTest::charge);
+    charges.get(0).complete(new Receipt("x".repeat(1 << 20), List.of()));
+    assertThat(notes()).singleElement().asString().startsWith("TooLarge: bank.charge has run");
+    assertThat(kit.advance(Duration.ofHours(1)).use().tasks().get(0).open()).isZero();
+  }
+
+  @Test
+  void slipsFailTheSendingCall() {
+    List<Consumer<BuyerActor>> slips = List.of(
+        actor -> actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::gotTexts),
+        actor -> actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::got),
+        actor -> actor.task(Bank.class, bank -> bank.count("1")).then(Buyer::gotText),
+        actor -> actor.task(Bank.class, Bank::ring).then(Buyer::charged),
+        actor -> actor.task(Bank.class, bank -> { }),
+        actor -> charge(actor).attempts(0),
+        actor -> charge(actor).timeout(Duration.ZERO),
+        actor -> charge(actor).timeout(Duration.ofDays(31)),
+        actor -> charge(actor).pauses(Duration.ofSeconds(2), Duration.ofSeconds(1)),
+        actor -> charge(actor).named("n".repeat(201)));
+    assertThat(slips).allSatisfy(slip -> assertThat(run(slip).cause()).isInstanceOf(BadArguments.class));
+    assertThat(attempts).isEmpty();
+    assertThatThrownBy(buyers.withTasks(SlowBank.class, new SlowBank())::types)
+        .hasMessageContaining("not an interface");
+    assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank(), 2_001)::types).hasMessageContaining("at once");
+    assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank()).withTasks(Earlier.Bank.class, () -> { })::types)
+        .hasMessageContaining("both have the name 'bank'");
+  }
+
+  @Test
+  void tasksCountForTheLimitOfTheOutbox() {
+    assertThat(run(actor -> IntStream.rangeClosed(0, Effects.MOST_MESSAGES).forEach(i -> charge(actor))).cause())
+        .isInstanceOf(TooLarge.class);
+    run(actor -> IntStream.range(0, Effects.MOST_MESSAGES).forEach(i -> charge(actor)));
+    assertThat(run(TasksTest::charge).cause()).isInstanceOf(Unavailable.class).hasMessageContaining("'bank'");
+  }
+}
