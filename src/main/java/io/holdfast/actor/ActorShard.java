@@ -138,7 +138,9 @@ final class ActorShard {
   }
 
   private void requireAllowed(Call call, LoadedActor actor) {
-    OperationModel common = ObjectOperations.MODEL.find(call.operation());
+    boolean isOfActor = call.sender() instanceof Sender.Outbox || call instanceof ReminderCall;
+    OperationModel common = isOfActor && call.operation().equals(ObjectRuntime.CANCEL) ? null
+        : ObjectOperations.MODEL.find(call.operation());
     Caller caller = call.caller();
     if (call.operation().equals(JointTurn.OPERATION)) {
       throw ActorTable.takesNoBatch(actor.name());
@@ -147,7 +149,7 @@ final class ActorShard {
           + "calls delete()");
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)) {
       throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
-    } else if (isInternal(call, actor) && !(call.sender() instanceof Sender.Outbox || call instanceof ReminderCall)) {
+    } else if (!isOfActor && isInternal(call, actor) && !(common != null && call.sender() instanceof Sender.Client)) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {

@@ -57,7 +57,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
-  private static final String CANCEL = "cancel"; // not kept: a repeat finds nothing to cancel
+  /** Clients get that of every object, also if an actor has an internal operation of this name. */
+  public static final String CANCEL = "cancel";
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
   public static final String RECEIVED = "$received";
 
@@ -235,7 +236,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
         drop(call);
         return;
       }
-      if (!operation.name().equals(CANCEL)) {
+      if (!operation.name().equals(CANCEL) || operation.isInternal()) { // a repeat would find nothing to cancel
         if (checks.answersRepeat(call, operation)) {
           return;
         }
@@ -272,7 +273,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       return JoinCall.MODEL;
     }
     OperationModel own = live.type.model().find(call.operation());
-    if (own != null) {
+    if (own != null && !(own.isInternal() && own.name().equals(CANCEL) && call.sender() instanceof Sender.Client)) {
       expiry.used();
       return own;
     } else if (call.operation().equals(BATCH)) {

@@ -136,7 +136,8 @@ public final class ObjectType {
   private static void requireNoneOfEveryObject(TypeModel model) {
     for (OperationModel operation : Stream.concat(model.operations().stream(), model.internal().stream()).toList()) {
       // classes that are older than change_options may have one of their own
-      if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")) {
+      if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")
+          && !(operation.isInternal() && operation.name().equals(ObjectRuntime.CANCEL))) {
         String method = operation.method() == null ? model.name() + "." + operation.name()
             : model.declaration().getName() + "." + operation.method().getName();
         throw new IllegalArgumentException(method + " cannot be an operation: every object already has one called '"

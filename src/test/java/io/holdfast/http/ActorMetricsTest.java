@@ -12,6 +12,7 @@ import io.holdfast.actor.Shop.StockActor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.TaskUse;
 import io.holdfast.value.Value;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -28,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class ActorMetricsTest extends HttpHost {
   private static final ActorUse CARTS = new ActorUse("cart", 1_000_000, 7, 900_000, 3,
       Optional.of(new Event(2_500, "full")), 2,
-      Optional.empty(), 5L, List.of(new ActorUse.Stall("cart/1", 40_000, "it hangs", 1)));
+      Optional.empty(), 5L, List.of(new ActorUse.Stall("cart/1", 40_000, "it hangs", 1)),
+      List.of(new TaskUse("payments", 4, 5, 6, 9, Optional.empty())));
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ActorMetrics metrics = new ActorMetrics(registry);
@@ -39,7 +41,7 @@ class ActorMetricsTest extends HttpHost {
   }
 
   @Test
-  void eachTypeHasEightSeriesAndTheGuideListsThem() throws IOException {
+  void eachTypeHasItsSeriesAndTheGuideListsThem() throws IOException {
     metrics.update(List.of(CARTS));
     List<String> series = registry.scrape().lines().filter(line -> !line.startsWith("#")).toList();
     assertThat(series).containsExactlyInAnyOrder("holdfast_actors{type=\"cart\"} 1000000.0",
@@ -47,7 +49,11 @@ class ActorMetricsTest extends HttpHost {
         "holdfast_actors_loaded{type=\"cart\"} 7.0", "holdfast_actor_messages_waiting{type=\"cart\"} 3.0",
         "holdfast_actor_oldest_wait_seconds{type=\"cart\"} 2.5", "holdfast_actor_messages_kept{type=\"cart\"} 5.0",
         "holdfast_actor_longest_operation_seconds{type=\"cart\"} 40.0",
-        "holdfast_actor_messages_failed_total{type=\"cart\"} 2.0");
+        "holdfast_actor_messages_failed_total{type=\"cart\"} 2.0",
+        "holdfast_actor_tasks{state=\"running\",task=\"payments\",type=\"cart\"} 4.0",
+        "holdfast_actor_tasks{state=\"waiting\",task=\"payments\",type=\"cart\"} 5.0",
+        "holdfast_actor_tasks{state=\"retrying\",task=\"payments\",type=\"cart\"} 6.0",
+        "holdfast_actor_task_attempts_failed_total{task=\"payments\",type=\"cart\"} 9.0");
     assertThat(Files.readString(Path.of("docs/http.md")))
         .contains(series.stream().map(line -> "`" + line.split("\\{")[0] + "`").toList());
   }

@@ -49,6 +49,8 @@ class PlantedBugsTest {
     TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES("actor.MessageRelay", "Math.min(earliest, latest + 1)",
         "latest + 1_000", "every message of an actor has arrived"),
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another"),
+    FORGETS_CONTINUATIONS_WITH_THE_LEADER("actor.ActorObject", "commit(sent.expected);",
+        "data.apply(sent.expected);", "every message of an actor has arrived"),
     FOUNDS_WITH_ANY_HOSTS("host.cluster.Founders", "2 * away.size() < deciding.size()", "true", "a second log"),
     IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", ""),
     FORGETS_ITS_CONSENT("host.cluster.Founding", "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
@@ -70,7 +72,8 @@ class PlantedBugsTest {
     Method run(ClassLoader loader) throws ReflectiveOperationException {
       boolean founds = compareTo(FOUNDS_WITH_ANY_HOSTS) >= 0;
       return loader.loadClass((founds ? FoundingRun.class : RandomRun.class).getName()).getMethod(
-          founds || compareTo(ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
+          this == FORGETS_CONTINUATIONS_WITH_THE_LEADER ? "withOrders"
+              : founds || compareTo(ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
     }
 
     void plant(Path classes) throws Exception {

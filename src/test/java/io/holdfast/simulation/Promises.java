@@ -14,6 +14,8 @@ import java.util.Set;
 
 /** Compares what clients are told with what the log has committed, at the moment at which either happens. */
 final class Promises {
+  private static final String CONTINUED = " has continued";
+
   private final World world;
   private final List<String> ledger = new ArrayList<>();
   private final Set<String> committed = new HashSet<>();
@@ -48,6 +50,25 @@ final class Promises {
     world.require(!mustNotRun.containsKey(id), () -> id + " ran, though " + mustNotRun.get(id));
     ledger.add(id);
     mustArrive.remove(id);
+    if (id.endsWith(Customer.THEN) || id.endsWith(Customer.OR_ELSE)) {
+      continued(id.substring(0, id.lastIndexOf(' ')), id.endsWith(Customer.THEN));
+    }
+  }
+
+  /** Exactly one continuation runs, and it says the truth about a request. */
+  private void continued(String step, boolean hasSucceeded) {
+    world.require(committed.add(step + CONTINUED), () -> "both continuations of " + step + " ran");
+    mustArrive.remove(step + CONTINUED);
+    if (!hasSucceeded) {
+      neverRuns(step, "its orElse ran");
+    } else if (!step.endsWith(Customer.STEPS.get(2))) {
+      sent(step);
+    }
+  }
+
+  /** A customer has acknowledged this order. */
+  void ordered(String id) {
+    Customer.STEPS.forEach(step -> sent(id + step + CONTINUED));
   }
 
   /** The ids that the log has. */

@@ -58,6 +58,7 @@ public final class RandomRun {
   private final Map<String, Value> unconfirmed = new HashMap<>(); // the item that each session has got last
   private final int longestFaultMs;
   private final int patienceMs; // after at most this, a client gives up on its connection
+  private boolean hasOrders; // in place of the calls of couriers
   private boolean isOver;
   private int calls;
 
@@ -86,6 +87,16 @@ public final class RandomRun {
   /** The same with several partitions, while hosts join and are removed. */
   public static List<String> withPartitions(long seed) {
     return SimulatedCluster.run(seed, PARTITIONS, cluster -> new RandomRun(cluster).run());
+  }
+
+  /** The same with requests and tasks. Odd seeds have partitions. */
+  public static List<String> withOrders(long seed) {
+    return SimulatedCluster.run(seed, seed % 2 == 0 ? 1 : PARTITIONS, Customer.DEPLOYMENT, cluster -> {
+      RandomRun run = new RandomRun(cluster);
+      run.hasOrders = true;
+      run.run();
+      assertThat(run.promises.ledger()).anyMatch(id -> id.endsWith(Customer.THEN) || id.endsWith(Customer.OR_ELSE));
+    });
   }
 
   private void run() {
@@ -139,11 +150,15 @@ public final class RandomRun {
   private Future<?> call(SimulatedClient client, String id) {
     Value name = Value.of(id);
     Value ledger = Value.of(cluster.ledger);
-    String courier = "courier/" + world.random.nextInt(3);
+    String courier = (hasOrders ? "customer/" : "courier/") + world.random.nextInt(3);
     String session = client.isConnected() ? client.session() : null;
     int kind = world.random.nextInt(12);
     if (promises.hasEndedAt(kind < 5 ? cluster.ledger : courier, session)) {
       promises.neverRuns(id, "its session had ended before");
+    }
+    if (hasOrders && (kind == 5 || kind == 6)) {
+      return change(id + Customer.STEPS.get(0), client.call(courier, "order", ledger, name,
+          Value.of(String.valueOf(world.random.nextInt(3)))), step -> promises.ordered(id));
     }
     return switch (kind) {
       case 0, 1 -> change(id, client.call(cluster.ledger, "add", name), promises::acknowledged).onSuccess(added -> {

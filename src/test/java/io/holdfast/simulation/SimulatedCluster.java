@@ -42,6 +42,7 @@ final class SimulatedCluster {
   private final List<Consensus> logs = new ArrayList<>();
   private final List<Map<Integer, SimulatedLog.Files>> disks = new ArrayList<>();
   private final List<SimulatedHost> hosts = new ArrayList<>(); // by their machines
+  private SimulatedHost.Deployment usual = SimulatedHost.Deployment.USUAL;
   private int starts;
 
   /** @param expected how many hosts found the cluster; 0 if its log has begun with the first three */
@@ -81,7 +82,14 @@ final class SimulatedCluster {
    * @throws AssertionError with the seed and the end of what has happened
    */
   static List<String> run(long seed, int partitions, Consumer<SimulatedCluster> script) {
+    return run(seed, partitions, SimulatedHost.Deployment.USUAL, script);
+  }
+
+  /** The same with other classes on all hosts. */
+  static List<String> run(long seed, int partitions, SimulatedHost.Deployment classes,
+      Consumer<SimulatedCluster> script) {
     return run(seed, new SimulatedCluster(seed, partitions, 0), cluster -> {
+      cluster.usual = classes;
       cluster.begin();
       script.accept(cluster);
     });
@@ -142,7 +150,7 @@ final class SimulatedCluster {
   }
 
   SimulatedHost start(int machine) {
-    return start(machine, SimulatedHost.Deployment.USUAL);
+    return start(machine, usual);
   }
 
   SimulatedHost start(int machine, SimulatedHost.Deployment classes) {

@@ -32,6 +32,11 @@ class SimulationTest {
   }
 
   @Test
+  void exactlyOneContinuationOfEachRequestAndTaskTakesEffect() {
+    assertNoFindings((SEEDS + 4) / 5, RandomRun::withOrders);
+  }
+
+  @Test
   void noSeedBeginsTwoLogsOrLeavesAVoterBehind() {
     assertNoFindings((SEEDS + 4) / 5, FoundingRun::of);
   }

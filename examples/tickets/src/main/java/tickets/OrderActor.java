@@ -1,0 +1,57 @@
+package tickets;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ObjectCall;
+import io.vertx.core.Future;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+
+/** Reserves seats, charges their price, and confirms; or gives back what it has got. */
+public class OrderActor extends Actor<OrderActor.State> implements Order {
+  public record State(Status status, String event, List<Integer> seats, String note) {}
+
+  @Override
+  protected State initial() {
+    return new State(Status.NEW, "", List.of(), "");
+  }
+
+  @Override
+  public Future<Void> place(String event, List<Integer> seats) {
+    if (state().status() != Status.NEW) {
+      return Future.failedFuture("the order " + key() + " is placed already");
+    }
+    setState(new State(Status.RESERVING, event, seats, ""));
+    request(Event.class, event, e -> e.reserve(key(), seats)).then(Order::reserved).orElse(Order::cancel);
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<Void> reserved(BigDecimal price) {
+    setState(new State(Status.PAYING, state().event(), state().seats(), ""));
+    task(Payments.class, p -> p.charge(key(), price)).timeout(Duration.ofSeconds(4)).attempts(3)
+        .then(Order::charged).orElse(Order::cancel);
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<Void> charged(Payments.Receipt receipt) {
+    return end(Status.CONFIRMED, receipt.id());
+  }
+
+  @Override
+  public Future<Void> cancel(HoldfastException error) {
+    send(Event.class, state().event(), e -> e.release(key()));
+    if (state().status() == Status.PAYING) { // an attempt that has failed may yet have charged
+      task(Payments.class, p -> p.refund(key())).timeout(Duration.ofSeconds(4)).attempts(100);
+    }
+    return end(Status.CANCELLED, error.getMessage());
+  }
+
+  private Future<Void> end(Status status, String note) {
+    setState(new State(status, state().event(), state().seats(), note));
+    send(ObjectCall.of("mail", "put", key() + " " + status)); // a queue
+    return Future.succeededFuture();
+  }
+}
