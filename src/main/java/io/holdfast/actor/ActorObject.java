@@ -297,11 +297,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     home.store();
     for (int i = 0; i < facts.size(); i++) {
       if (facts.get(i) instanceof MessageSent message) {
-        boolean expects = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected;
-        MessageRelay.Message sent = home.send(message, expects ? (OutcomeExpected) facts.get(++i) : null, trace);
-        commitTraced(sent.fact);
-        if (expects) {
-          commit(sent.expected);
+        OutcomeExpected expected = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected its ? its : null;
+        MessageSent sent = home.send(message, expected, trace);
+        commitTraced(sent);
+        if (expected != null) {
+          commit(expected.numbered(sent.number()));
+          i++;
         }
       } else {
         commitTraced(facts.get(i));

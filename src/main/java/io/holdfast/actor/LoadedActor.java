@@ -130,14 +130,14 @@ final class LoadedActor implements ObjectEnvironment {
   }
 
   /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
-  MessageRelay.Message send(MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
+  MessageSent send(MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
     if (unreleased == null) {
       unreleased = new ArrayList<>(2);
       run(this::release); // the turn is over then
     }
     MessageRelay.Message message = table.relay().add(cell, unnumbered, expected, trace);
     unreleased.add(message);
-    return message;
+    return message.fact;
   }
 
   private void release() {

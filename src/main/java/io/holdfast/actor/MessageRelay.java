@@ -8,6 +8,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.Sender;
 import io.holdfast.model.TraceContext;
+import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Overview.Event;
@@ -21,6 +22,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,7 +69,7 @@ final class MessageRelay {
   static final class Message {
     final MessageSent fact;
     final TraceContext trace; // null for none
-    final OutcomeExpected expected; // as it was sent; null for a plain message
+    final OutcomeExpected expected; // as it was sent; null for a plain message, and for a task, which may wait long
     final OpenTask task; // null unless it is one
     private final Lane lane;
     private final long sinceMs;
@@ -132,6 +134,9 @@ final class MessageRelay {
   private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>(); // guarded by this, as is all within them
   private final Map<String, Target> tasks = new LinkedHashMap<>(); // likewise
+  private final TreeSet<Message> pausing = new TreeSet<>(Comparator.comparingLong((Message task) -> task.task.untilMs)
+      .thenComparingLong(task -> task.fact.number())); // guarded by this, as is the one timer that serves all
+  private Clock.Timer pauseTimer; // null if none is set
   private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // guarded by this; by other partitions
   private boolean hasStarted; // guarded by this
   private volatile boolean closed;
@@ -174,7 +179,7 @@ final class MessageRelay {
     Target target = (task == null ? targets : tasks).computeIfAbsent(name, first -> new Target(name, task != null));
     Lane lane = target.lanes.computeIfAbsent(task == null ? sender : fact.number(),
         key -> new Lane(key, sender, target));
-    Message message = new Message(fact, expected, task, trace, lane, loop.nowMs());
+    Message message = new Message(fact, task == null ? expected : null, task, trace, lane, loop.nowMs());
     lane.messages.add(message);
     if (lane.messages.size() == 1) {
       target.byAge.add(lane);
@@ -189,10 +194,10 @@ final class MessageRelay {
     offer(message.lane);
   }
 
-  private static void offer(Lane lane) {
+  private void offer(Lane lane) {
     Message next = lane.messages.peek();
     if (!lane.isUnderWay && next != null && next.isDurable && !next.isWithdrawn
-        && (next.task == null || !next.task.pauses())) {
+        && (next.task == null || !pausing.contains(next))) {
       lane.target.ready.add(lane);
     }
   }
@@ -272,12 +277,13 @@ final class MessageRelay {
     target.byAge.remove(lane);
     target.ready.remove(lane);
     int before = lane.messages.size();
-    OpenTask task = lane.messages.element().task;
+    Message first = lane.messages.element();
+    OpenTask task = first.task;
     removal.run();
     int count = before - lane.messages.size();
     (task == null ? lane.sender.counts.waiting : task.counts.open).addAndGet(-count);
     if (task != null && count > 0) {
-      task.endPause();
+      endPause(first);
     }
     lane.sender.messages -= count;
     if (!lane.messages.isEmpty()) {
@@ -413,19 +419,40 @@ final class MessageRelay {
   }
 
   private void pause(Message task, long forMs) {
-    if (!closed) {
-      task.task.pause(loop.after(forMs, () -> {
-        synchronized (this) {
-          endPause(task);
-        }
-        deliver(task.lane.target);
-      }));
+    task.task.untilMs = loop.nowMs() + forMs;
+    task.task.counts.pausing.incrementAndGet();
+    pausing.add(task);
+    if (pausing.first() == task) {
+      setPauseTimer();
     }
   }
 
+  private void setPauseTimer() {
+    if (pauseTimer != null) {
+      pauseTimer.stop();
+    }
+    pauseTimer = closed || pausing.isEmpty() ? null
+        : loop.after(pausing.first().task.untilMs - loop.nowMs(), this::endPauses);
+  }
+
+  private void endPauses() {
+    Set<Target> due = new LinkedHashSet<>();
+    synchronized (this) {
+      for (int left = MOST_UNDER_WAY; left > 0 && !pausing.isEmpty() && pausing.first().task.untilMs <= loop.nowMs();
+          left--) {
+        due.add(pausing.first().lane.target);
+        endPause(pausing.first());
+      }
+      setPauseTimer();
+    }
+    due.forEach(this::deliver);
+  }
+
   private void endPause(Message task) {
-    task.task.endPause();
-    offer(task.lane);
+    if (pausing.remove(task)) {
+      task.task.counts.pausing.decrementAndGet();
+      offer(task.lane);
+    }
   }
 
   // ---------------------------------------------------------------- an operator looks at them
@@ -604,10 +631,8 @@ final class MessageRelay {
     synchronized (this) {
       closed = true;
       tasks.values().stream().flatMap(target -> target.lanes.values().stream()).map(lane -> lane.messages.element())
-          .forEach(message -> {
-            message.task.endPause();
-            Optional.ofNullable(message.attempt).ifPresent(running::add);
-          });
+          .map(message -> message.attempt).filter(Objects::nonNull).forEach(running::add);
+      setPauseTimer();
     }
     running.forEach(Attempt::cancel);
   }

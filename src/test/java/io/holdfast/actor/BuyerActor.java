@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +9,13 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /** An actor that does what a test has put into its queue of steps. */
-class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
+public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   record State(List<String> notes) {
   }
 
   private final Queue<Consumer<BuyerActor>> steps;
 
-  BuyerActor(Queue<Consumer<BuyerActor>> steps) {
+  public BuyerActor(Queue<Consumer<BuyerActor>> steps) {
     this.steps = steps;
   }
 
@@ -23,7 +24,15 @@ class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
     return new State(new ArrayList<>());
   }
 
-  Future<Void> note(Object what) {
+  public PlannedTask bank(Consumer<Bank> call) {
+    return task(Bank.class, call);
+  }
+
+  public PlannedRequest<String> textOf(ObjectCall call) {
+    return request(call, String.class);
+  }
+
+  public Future<Void> note(Object what) {
     state().notes().add(String.valueOf(what));
     return Future.succeededFuture();
   }

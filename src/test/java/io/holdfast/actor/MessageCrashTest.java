@@ -335,6 +335,22 @@ class MessageCrashTest {
     assertThat(tried).hasSize(1);
   }
 
+  @Test
+  void noTaskIsMadeWhileAHostWouldTakeItForAMessage() {
+    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(Map.of("pay", actor -> {
+      actor.task(Buyer.Bank.class, Buyer.Bank::ring);
+      return Future.succeededFuture();
+    }))).read());
+    start();
+    life.protocol = ActorFact.PROTOCOL;
+    PromisedCall call = new PromisedCall(CallTarget.of("script/1"), "run", Arguments.positional(Value.of("pay")),
+        Caller.anonymous());
+    life.table.call(call);
+    life.keep(Integer.MAX_VALUE);
+    assertThat(call.answer().cause()).isInstanceOf(Unavailable.class).hasMessageContaining("later version");
+    assertThat(log).isEmpty();
+  }
+
   private void runScript(String step, TraceContext trace) {
     life.table.call(new PromisedCall(new CallData(CallTarget.of("script/1"), "run",
         Arguments.positional(Value.of(step)), Caller.anonymous(), Call.NO_DEADLINE, null, null, trace)));

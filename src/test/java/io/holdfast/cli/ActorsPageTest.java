@@ -93,14 +93,31 @@ class ActorsPageTest {
     ShopExample.compile(classes, "PageTest", PAGE_TEST.formatted(code.get("void refused"), code.get("isPopular"),
         code.get("deployVerticle"), code.get("TypeKit")));
 
+    assertTestsPass(7, "shop.CartTest", "shop.PageTest");
+  }
+
+  @Test
+  void theGuideToRequestsAndTasksShowsItsExampleWhoseTestsPass() throws Exception {
+    StringBuilder example = new StringBuilder();
+    for (Path source : TicketsExample.sources()) {
+      example.append(Files.readString(source));
+    }
+    assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(3).allMatch(example.toString()::contains);
+    TicketsExample.compile(classes);
+    assertTestsPass(4, "tickets.OrderTest");
+  }
+
+  private void assertTestsPass(int count, String... names) throws Exception {
     SummaryGeneratingListener results = new SummaryGeneratingListener();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
-      LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(
-          selectClass(loader.loadClass("shop.CartTest")), selectClass(loader.loadClass("shop.PageTest"))).build(),
-          results);
+      LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
+      for (String name : names) {
+        request.selectors(selectClass(loader.loadClass(name)));
+      }
+      LauncherFactory.create().execute(request.build(), results);
     }
     assertThat(results.getSummary().getFailures()).extracting(failure -> failure.getException().toString()).isEmpty();
-    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(7);
+    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(count);
   }
 
   @Test
@@ -109,5 +126,6 @@ class ActorsPageTest {
         .matcher(Files.readString(Path.of("pom.xml")));
     assertThat(own.find()).isTrue();
     assertThat(Files.readString(ShopExample.DIRECTORY.resolve("pom.xml"))).contains(own.group(1));
+    assertThat(Files.readString(TicketsExample.DIRECTORY.resolve("pom.xml"))).contains(own.group(1));
   }
 }

@@ -48,7 +48,11 @@ public final class ShopExample {
   }
 
   static List<String> blocks() throws IOException {
-    return BLOCK.matcher(Files.readString(Path.of("docs/actors.md"))).results().map(block -> block.group(1)).toList();
+    return blocks("docs/actors.md");
+  }
+
+  static List<String> blocks(String page) throws IOException {
+    return BLOCK.matcher(Files.readString(Path.of(page))).results().map(block -> block.group(1)).toList();
   }
 
   /** The first piece of code in the guide that has this text. */

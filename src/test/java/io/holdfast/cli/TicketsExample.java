@@ -1,0 +1,32 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.kit.HostJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** The classes of {@code examples/tickets}. */
+public final class TicketsExample {
+  public static final Path DIRECTORY = Path.of("examples/tickets");
+
+  private TicketsExample() {
+  }
+
+  static List<Path> sources() throws IOException {
+    try (Stream<Path> files = Files.walk(DIRECTORY.resolve("src"))) {
+      return files.filter(file -> file.toString().endsWith(".java")).toList();
+    }
+  }
+
+  /** With its unit tests. */
+  public static void compile(Path classes) throws IOException {
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, Stream.concat(Stream.of("-parameters",
+        "-proc:none", "-cp", HostJvm.CLASS_PATH, "-d", classes.toString()), sources().stream().map(Path::toString))
+        .toArray(String[]::new))).as("what the compiler returns").isZero();
+  }
+}

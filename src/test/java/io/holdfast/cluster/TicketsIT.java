@@ -1,0 +1,153 @@
+package io.holdfast.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.cli.TicketsExample;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.journal.Events;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Seeds;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorUse;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The orders of {@code examples/tickets}, on hosts that the launcher starts. */
+@ReleaseTest
+@ExtendWith(HostLogs.class)
+@StartsCluster
+class TicketsIT {
+  private static final int EVENTS = 6;
+  private static final int SEATS = 150;
+  private static final int ORDERS_OF_ROUND = 100;
+
+  @SharedType("order")
+  interface Order {
+    Future<Void> place(String event, List<Integer> seats);
+
+    Future<Void> reserved(int price);
+  }
+
+  @SharedType("event")
+  interface Event {
+    Future<Map<Integer, String>> taken();
+  }
+
+  private record Wish(String event, List<Integer> seats) {
+  }
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final Random random = Seeds.random(1);
+  private final Map<String, Wish> wishes = new HashMap<>();
+  private SharedObjects objects;
+
+  @AfterEach
+  void end() throws InterruptedException {
+    Calls.await(vertx.close(), "the end of Vert.x");
+  }
+
+  @Test
+  void theCommandOfTheExamplePrintsWhatItsReadmeShows() throws Exception {
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED),
+        List.of(TicketsExample.DIRECTORY.resolve("run").toAbsolutePath().toString()))) {
+      run.awaitLine("the host was killed");
+      assertThat(String.join("\n", run.ended().out())).matches("20 orders are placed\nthe host was killed, and starts "
+          + "again\n(\\d+) orders are confirmed, and \\d+ are cancelled\n\\1 seats are sold");
+    }
+  }
+
+  @Test
+  void ordersSeatsAndChargesAgreeAlthoughLeadersAreKilled() throws Exception {
+    Path classes = directory.resolve("classes");
+    TicketsExample.compile(classes);
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory);
+        HoldfastProcess bank = HoldfastProcess.startCommand(directory, Map.of(), List.of("java",
+            "-XX:TieredStopAtLevel=1", "-cp", classes + File.pathSeparator + HostJvm.CLASS_PATH, "tickets.Bank"))) {
+      String url = bank.awaitLine("http://");
+      cluster.add(3, "--expect", "3", "--partitions", "6", "--classpath", classes.toString(), "--actors",
+          "tickets.OrderActor,tickets.EventActor", "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
+      cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dtickets.bank=" + url));
+      cluster.startAll();
+      objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+      for (HostProcess host : cluster.hosts()) { // each leads some partitions
+        List<Future<Void>> placed = placeOrders();
+        Calls.await(placed.get(ORDERS_OF_ROUND / 2), "half of the orders");
+        host.kill();
+        Calls.await(Future.all(placed), "the orders");
+        host.start().awaitReady();
+      }
+      Map<String, String> ends = awaitEnds();
+      assertThat(Calls.await(objects.actor(Order.class, "0").reserved(1).<Object>mapEmpty().otherwise(e -> e), "a call"))
+          .isInstanceOf(Denied.class);
+      try (InputStream books = URI.create(url + "/books").toURL().openStream()) {
+        audit(ends, new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap());
+      }
+    }
+  }
+
+  private List<Future<Void>> placeOrders() {
+    List<Future<Void>> placed = new ArrayList<>();
+    for (int i = 0; i < ORDERS_OF_ROUND; i++) {
+      String key = String.valueOf(wishes.size());
+      int seat = random.nextInt(SEATS);
+      Wish wish = new Wish("e" + random.nextInt(EVENTS), List.of(seat, seat + 1));
+      wishes.put(key, wish);
+      placed.add(objects.actor(Order.class, key).place(wish.event, wish.seats));
+    }
+    return placed;
+  }
+
+  /** How each order has ended, when no refund and no release is under way any more. */
+  private Map<String, String> awaitEnds() throws InterruptedException {
+    Map<String, String> ends = new HashMap<>();
+    while (ends.size() < wishes.size()) {
+      String[] mail = Calls.await(objects.queue("mail", String.class).get(Wait.forever()), "a mail").split(" ");
+      assertThat(ends.put(mail[0], mail[1])).as("an earlier end of order %s", mail[0]).isNull();
+    }
+    Events.until(() -> {
+      List<ActorUse> types = objects.host().overview().await().actors();
+      assertThat(types).allMatch(type -> type.kept() == 0);
+      return types.stream().anyMatch(type -> type.actors() == wishes.size()) && types.stream()
+          .allMatch(type -> type.waiting() == 0 && type.tasks().stream().allMatch(task -> task.open() == 0));
+    }, "empty outboxes");
+    assertThat(Calls.await(objects.queue("mail", String.class).size(), "further mails")).isZero();
+    return ends;
+  }
+
+  private void audit(Map<String, String> ends, Map<String, Object> books) throws InterruptedException {
+    List<String> confirmed = ends.keySet().stream().filter(key -> ends.get(key).equals("CONFIRMED")).toList();
+    assertThat(confirmed).hasSizeGreaterThan(wishes.size() / 4);
+    assertThat(books.keySet().stream().filter(key -> books.get(key).equals("charged")))
+        .as("the charges without a refund").containsExactlyInAnyOrderElementsOf(confirmed);
+    assertThat(books).containsValue("refunded");
+    for (int number = 0; number < EVENTS; number++) {
+      String event = "e" + number;
+      Map<Integer, String> sold = new HashMap<>();
+      confirmed.stream().filter(key -> wishes.get(key).event.equals(event)).forEach(key -> wishes.get(key).seats
+          .forEach(seat -> assertThat(sold.put(seat, key)).as("another buyer of seat %d", seat).isNull()));
+      assertThat(Calls.await(objects.actor(Event.class, event).taken(), "the seats")).isEqualTo(sold);
+    }
+  }
+}
