@@ -155,7 +155,7 @@ public final class RequestsAndTasks {
     Events.until(() -> host.actors().get(0).tasks().get(0).retrying() == orders && host.actors().get(0).loaded() == 0,
         "all tasks pausing");
     long used = Heap.usedHeap();
-    System.out.printf(Locale.ROOT, "%,d orders whose tasks pause: %,d bytes of heap each, %,.0f MB of %,.0f MB in all%n",
+    System.out.printf(Locale.ROOT, "%,d orders whose tasks pause: %,d bytes of heap each, %,.0f of %,.0f MB in all%n",
         orders, (used - before) / orders, used / 1e6, Runtime.getRuntime().maxMemory() / 1e6);
   }
 }

@@ -29,7 +29,7 @@ final class ActorData {
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
   private final ActorTraces traces = new ActorTraces();
-  private final Outcomes outcomes = new Outcomes();
+  private final Outcomes outcomes = new Outcomes(failed::containsKey);
   private long stateBytes;
   private long reminderBytes;
   private long outboxBytes;
@@ -38,6 +38,12 @@ final class ActorData {
 
   /** So many messages. */
   record Load(long count, long bytes) {
+    static final Load NONE = new Load(0, 0);
+
+    Load minus(Load other) {
+      return new Load(count - other.count, bytes - other.bytes);
+    }
+
     Load plus(Load other) {
       return new Load(count + other.count, bytes + other.bytes);
     }
@@ -124,7 +130,7 @@ final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes() + failedBytes + traces.bytes() + otherBytes,
+    return new Summary(stateBytes + reminderBytes + outboxBytes() + failedBytes() + traces.bytes() + otherBytes,
         state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
   }
 
@@ -169,7 +175,7 @@ final class ActorData {
   }
 
   long outboxBytes() {
-    return outboxBytes + outcomes.bytes();
+    return outboxBytes + outcomes.outboxBytes();
   }
 
   /** The message of the outbox with this number; null if it has none. */
@@ -187,6 +193,6 @@ final class ActorData {
   }
 
   long failedBytes() {
-    return failedBytes;
+    return failedBytes + outcomes.failedBytes();
   }
 }

@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -98,8 +99,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     if (running() instanceof Attempt attempt) {
       attempt.foundOperation();
-      OutcomeExpected own = attempt.isOutcome() ? data.outcomes().of(attempt.message.number()) : null;
-      if (own != null && own.dropped()) {
+      OutcomeExpected own = data.outcomes().of(attempt.message.number());
+      if (attempt.isOutcome() && (own == null || own.dropped())) { // null if the actor that has sent it was dropped
         return Value.none();
       }
     }
@@ -252,9 +253,15 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @param outboxes how many it may fill */
   private void requireRoom(Effects wanted, int outboxes) {
     wanted.requireRoomForFailures(home.name());
-    if (!wanted.hasRoomInOutbox(home.name(), new ActorData.Load(data.outbox().size(), data.outboxBytes()), outboxes)) {
+    ActorData.Load all = new ActorData.Load(data.outbox().size(), data.outboxBytes());
+    Predicate<ActorData.Load> hasRoom = beside -> wanted.hasRoomInOutbox(home.name(), beside, outboxes);
+    if (hasRoom.test(all)) {
+      return;
+    } else if (!(running() instanceof Attempt own && own.from == home.cell && hasTooManyOutcomes())) {
       throw FullOutbox.error(home.name(), data, home.cell.shard.table().relay(), runsMessage() ? running() : null,
-          stuck -> wanted.hasRoomInOutbox(home.name(), stuck, outboxes));
+          hasRoom);
+    } else if (!hasRoom.test(all.minus(data.outboxByTarget().get(home.name())))) { // results wait for this operation
+      throw FullOutbox.forEver(home.name());
     }
   }
 
@@ -338,13 +345,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     trace = data.traces().of(message);
     OutcomeExpected expected = data.outcomes().of(message.number());
+    if (error == null && expected != null && expected.then().isPresent() && hasTooManyOutcomes()) {
+      return false;
+    }
     HoldfastException refusal = error != null ? error : Outcomes.refusalOfResult(expected, message, result);
     if (refusal == null || expected != null && expected.orElse().isPresent()) {
-      List<ActorFact> facts = data.outcomes().end(home.name(), message.number(), result, refusal);
-      if (facts.size() > 1 && hasTooManyOutcomes()) {
-        return false;
-      }
-      commitAll(facts);
+      commitAll(data.outcomes().end(home.name(), message.number(), result, refusal));
       return true;
     }
     Runnable leave = enter(REFUSED);
@@ -357,8 +363,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   /** Results may be much larger than their requests. The others wait until these continuations have run. */
   private boolean hasTooManyOutcomes() {
-    return data.outboxBytes() > Effects.MOST_OUTBOX_BYTES && data.outboxByTarget()
-        .getOrDefault(home.name(), new ActorData.Load(0, 0)).bytes() > Effects.MOST_OUTBOX_BYTES;
+    return data.outboxBytes() > Effects.MOST_OUTBOX_BYTES && data.outcomes().outboxBytes() > 0
+        && data.outboxByTarget().getOrDefault(home.name(), ActorData.Load.NONE).bytes() > Effects.MOST_OUTBOX_BYTES;
   }
 
   /** Call this in a turn. */

@@ -23,6 +23,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.WallClockWatch;
+import io.holdfast.value.IntValue;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -149,7 +150,7 @@ final class ActorShard {
           + "calls delete()");
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)) {
       throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
-    } else if (!isOfActor && isInternal(call, actor) && !(common != null && call.sender() instanceof Sender.Client)) {
+    } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {
@@ -170,6 +171,12 @@ final class ActorShard {
       actor.requireRoom(() -> !actor.cell.exists());
       actor.store();
     }
+  }
+
+  /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
+  private static boolean cancelsCall(Call call) {
+    return call.sender() instanceof Sender.Client && call.arguments().size() == 1
+        && call.arguments().value(0) instanceof IntValue;
   }
 
   private static boolean isInternal(Call call, LoadedActor actor) {

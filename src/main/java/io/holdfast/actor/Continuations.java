@@ -3,15 +3,25 @@ package io.holdfast.actor;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.actor.Recorder.Recorded;
+import io.holdfast.error.ErrorCode;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -22,12 +32,28 @@ import java.util.stream.IntStream;
  */
 final class Continuations {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
-  /** Null stands in for all other classes. It could not be unboxed, and would become part of a text unnoticed. */
-  private static final Map<Class<?>, List<Object>> STAND_INS = Map.of(String.class, List.of(" A\0", "b "),
-      Boolean.class, List.of(true, false), Character.class, List.of('A', 'b'),
-      Byte.class, List.of((byte) 113, (byte) -87), Short.class, List.of((short) 31_013, (short) -87),
-      Integer.class, List.of(1_000_003, -87), Long.class, List.of(1_000_003L, -87L),
-      Float.class, List.of(1_013.5f, -87.25f), Double.class, List.of(1_013.5, -87.25));
+  /** Several for each class, so that a function which computes or branches is noticed. Null stands in for others. */
+  private static final Map<Class<?>, List<?>> STAND_INS = Map.ofEntries(
+      Map.entry(String.class, List.of(" A\0", "")), Map.entry(Boolean.class, List.of(true, false)),
+      Map.entry(Character.class, List.of('A', 'b')), Map.entry(Byte.class, List.of((byte) 113, (byte) -87)),
+      Map.entry(Short.class, List.of((short) 31_013, (short) -87)), Map.entry(Integer.class, List.of(1_000_003, -87)),
+      Map.entry(Long.class, List.of(1_000_003L, -87L)), Map.entry(Float.class, List.of(1_013.5f, -87.25f)),
+      Map.entry(Double.class, List.of(1_013.5, -87.25)),
+      Map.entry(BigDecimal.class, List.of(new BigDecimal("1000003.125"), new BigDecimal("-87"))),
+      Map.entry(UUID.class, List.of(new UUID(1, 2), new UUID(3, 4))),
+      Map.entry(Instant.class, List.of(Instant.MIN, Instant.MAX)),
+      Map.entry(HoldfastException.class, Arrays.stream(ErrorCode.values())
+          .map(code -> HoldfastException.of(code, "a stand-in for " + code)).toList()));
+  /** What a function has given that captures nothing and adds no argument, as {@code Order::charged}. */
+  private static final ClassValue<AtomicReference<Known>> KNOWN = new ClassValue<>() {
+    @Override
+    protected AtomicReference<Known> computeValue(Class<?> function) {
+      return function.isHidden() && function.getDeclaredFields().length == 0 ? new AtomicReference<>() : null;
+    }
+  };
+
+  private record Known(TypeModel own, Type outcome, Continuation continuation) {
+  }
 
   private Continuations() {
   }
@@ -40,34 +66,48 @@ final class Continuations {
 
   /** @throws BadArguments unless the function passes the outcome to a parameter that can take it */
   static Continuation of(TypeModel own, Type outcome, BiConsumer<?, ?> function) {
+    AtomicReference<Known> cache = KNOWN.get(function.getClass());
+    Known known = cache == null ? null : cache.get();
+    if (known != null && known.own == own && known.outcome.equals(outcome)) {
+      return known.continuation;
+    }
     JavaType type = boxed(TYPES.constructType(outcome));
-    List<Object> standIns = STAND_INS.get(type.getRawClass());
-    Recorded call;
-    Recorded again;
+    List<?> standIns = type.isEnumType() ? List.of(type.getRawClass().getEnumConstants())
+        : STAND_INS.getOrDefault(type.getRawClass(), Collections.singletonList(null));
+    List<Recorded> calls;
     try {
-      call = record(own, cast(function), standIns == null ? null : standIns.get(0));
-      again = standIns == null ? call : record(own, cast(function), standIns.get(1));
+      calls = standIns.stream().map(standIn -> record(own, cast(function), standIn)).toList();
     } catch (NullPointerException usedIt) {
       throw notPassed(type);
     }
-    int[] slots = IntStream.range(0, call.operation().parameters().size()).filter(i -> standIns == null
-        ? call.arguments()[i] == null && takes(TYPES.constructType(call.operation().parameters().get(i).type()), type)
-        : again.operation() == call.operation() && isSame(call.arguments()[i], standIns.get(0))
-            && isSame(again.arguments()[i], standIns.get(1))).toArray();
-    if (slots.length != 1) {
+    Continuation found = common(calls, standIns, type);
+    if (cache != null && found.args().equals(Value.list())) {
+      cache.set(new Known(own, outcome, found));
+    }
+    return found;
+  }
+
+  /** @param calls what the function has made of each stand-in */
+  private static Continuation common(List<Recorded> calls, List<?> standIns, JavaType type) {
+    OperationModel operation = calls.get(0).operation();
+    if (calls.stream().anyMatch(call -> call.operation() != operation)) {
       throw notPassed(type);
     }
-    Value others = others(call, slots[0]);
-    if (again != call && !others.equals(others(again, slots[0]))) {
+    int[] slots = IntStream.range(0, operation.parameters().size()).filter(slot -> IntStream.range(0, calls.size())
+        .allMatch(i -> isSame(calls.get(i).arguments()[slot], standIns.get(i))) && (standIns.get(0) != null
+        || takes(TYPES.constructType(operation.parameters().get(slot).type()), type))).toArray();
+    List<Value> others = slots.length != 1 ? List.of()
+        : calls.stream().map(call -> others(call, slots[0])).distinct().toList();
+    if (others.size() != 1) {
       throw notPassed(type);
     }
-    return new Continuation(call.operation().name(), others, Value.of(slots[0]));
+    return new Continuation(operation.name(), others.get(0), Value.of(slots[0]));
   }
 
   private static BadArguments notPassed(JavaType outcome) {
     return new BadArguments("the outcome is a " + outcome.toCanonical() + ", and the continuation does not pass it, as "
         + "it is, to one parameter that can take it. Check the type of that parameter. The function runs now, so "
-        + "compute further arguments before it, and use the outcome only in the operation");
+        + "compute further arguments before it, and look at the outcome only in the operation");
   }
 
   private static Recorded record(TypeModel own, BiConsumer<Object, Object> function, Object standIn) {
@@ -95,8 +135,8 @@ final class Continuations {
 
   /** Java may have widened a number on its way. */
   private static boolean isSame(Object passed, Object standIn) {
-    return standIn.equals(passed) || passed instanceof Number number && standIn instanceof Number own
-        && number.doubleValue() == own.doubleValue();
+    return Objects.equals(standIn, passed) || passed instanceof Number number && standIn instanceof Number own
+        && !(own instanceof BigDecimal) && number.doubleValue() == own.doubleValue();
   }
 
   private static boolean takes(JavaType parameter, JavaType outcome) {

@@ -47,11 +47,17 @@ final class FullOutbox {
         : new Unavailable(what + "The call had no effect; try again later");
   }
 
+  /** The rest of the outbox waits until this operation has run. */
+  static HoldfastException forEver(String actor) {
+    return new TooLarge("the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ", and its results wait "
+        + "for this call, which had no effect. Make fewer requests and tasks at a time, or smaller ones");
+  }
+
   /** The messages whose targets wait for this actor. All others may yet leave, and make room. */
   private static Load stuck(String actor, String inCycle, ActorData data, MessageRelay relay) {
     String waitsForActor = "waits for '" + actor + "'";
     return data.outboxByTarget().entrySet().stream()
         .filter(each -> each.getKey().equals(inCycle) || relay.troubleAt(each.getKey()).contains(waitsForActor))
-        .map(Map.Entry::getValue).reduce(new Load(0, 0), Load::plus);
+        .map(Map.Entry::getValue).reduce(Load.NONE, Load::plus);
   }
 }

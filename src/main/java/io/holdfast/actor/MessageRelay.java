@@ -56,7 +56,7 @@ final class MessageRelay {
   private static final int LONGEST_ROUND = 256;
   /** How long an operator waits for a target to give up a message. */
   private static final long LONGEST_WITHDRAWAL_MS = 2_000;
-  /** To one target: well below the answers that it keeps for a session. */
+  /** For one operation of a target: well below the answers that it keeps for a session. */
   private static final int MOST_UNDER_WAY = 2_048;
   private static final long FIRST_PAUSE_MS = 20;
   private static final long LONGEST_PAUSE_MS = 1_000;
@@ -95,6 +95,7 @@ final class MessageRelay {
     private final Target target;
     private final Deque<Message> messages = new ArrayDeque<>(2);
     private int round = 4; // how many leave next; grows while all of them run
+    private Door door; // where it was ready last; null if it never was
     private boolean isUnderWay;
 
     Lane(Object key, ActorCell sender, Target target) {
@@ -106,6 +107,21 @@ final class MessageRelay {
     long first() {
       return messages.element().fact.number();
     }
+
+    void unready() {
+      if (door != null) {
+        door.ready.remove(this);
+      }
+    }
+  }
+
+  /**
+   * The lanes whose next messages call one operation of a target. Each has its own limit, because calls may wait at
+   * the target for those of another: the {@code get}s of a queue for a {@code put}.
+   */
+  private static final class Door {
+    private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::first));
+    private int underWay;
   }
 
   /** An object for which there are messages, or code for which there are tasks. */
@@ -114,8 +130,7 @@ final class MessageRelay {
     private final boolean isCode;
     private final Map<Object, Lane> lanes = new HashMap<>(2);
     private final TreeSet<Lane> byAge = new TreeSet<>(Comparator.comparingLong(Lane::first));
-    private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::first));
-    private int underWay;
+    private final Map<String, Door> doors = new TreeMap<>(); // by operation
     private boolean pauses;
     private long pauseMs; // 0 if the latest round has delivered something
     private String trouble; // why it has not
@@ -123,6 +138,18 @@ final class MessageRelay {
     Target(String name, boolean isCode) {
       this.isCode = isCode;
       this.name = name;
+    }
+
+    /** Takes the earliest lane that may leave; null if there is none. */
+    Lane next() {
+      Door best = null;
+      for (Door door : doors.values()) {
+        if (door.underWay < MOST_UNDER_WAY && !door.ready.isEmpty()
+            && (best == null || door.ready.first().first() < best.ready.first().first())) {
+          best = door;
+        }
+      }
+      return best == null ? null : best.ready.pollFirst();
     }
   }
 
@@ -198,7 +225,8 @@ final class MessageRelay {
     Message next = lane.messages.peek();
     if (!lane.isUnderWay && next != null && next.isDurable && !next.isWithdrawn
         && (next.task == null || !pausing.contains(next))) {
-      lane.target.ready.add(lane);
+      lane.door = lane.target.doors.computeIfAbsent(next.fact.call().op(), first -> new Door());
+      lane.door.ready.add(lane);
     }
   }
 
@@ -275,7 +303,7 @@ final class MessageRelay {
   private void remove(Lane lane, Runnable removal) {
     Target target = lane.target;
     target.byAge.remove(lane);
-    target.ready.remove(lane);
+    lane.unready();
     int before = lane.messages.size();
     Message first = lane.messages.element();
     OpenTask task = first.task;
@@ -316,9 +344,8 @@ final class MessageRelay {
   private synchronized List<Round> nextRounds(Target target) {
     List<Round> rounds = new ArrayList<>(1);
     TaskCode code = target.isCode ? classes.tasks(target.name) : null;
-    while (hasStarted && !closed && !target.pauses && target.underWay < MOST_UNDER_WAY && !target.ready.isEmpty()
-        && (code != null || !target.isCode)) {
-      Lane lane = target.ready.pollFirst();
+    boolean isOpen = hasStarted && !closed && !target.pauses && (code != null || !target.isCode);
+    for (Lane lane = isOpen ? target.next() : null; lane != null; lane = target.next()) {
       List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
       long floor = target.byAge.first().first();
       PartitionLayout layout = host.layout();
@@ -335,7 +362,7 @@ final class MessageRelay {
         attempts.add(latest);
       }
       lane.isUnderWay = true;
-      target.underWay += attempts.size();
+      lane.door.underWay += attempts.size();
       rounds.add(new Round(lane, attempts));
     }
     return rounds;
@@ -366,7 +393,7 @@ final class MessageRelay {
     Lane lane = round.lane;
     Target target = lane.target;
     synchronized (this) {
-      target.underWay -= round.attempts.size();
+      lane.door.underWay -= round.attempts.size();
       lane.isUnderWay = false;
       if (!lane.messages.isEmpty() && delivered == 0 && round.attempts.get(0) instanceof TaskRun run) {
         Message message = lane.messages.element();
@@ -544,7 +571,7 @@ final class MessageRelay {
       for (Message message : own) {
         message.isWithdrawn = true;
         if (message.lane.messages.element() == message) {
-          message.lane.target.ready.remove(message.lane);
+          message.lane.unready();
         }
         if (message.attempt != null && !message.attempt.answer().isComplete()) {
           message.attempt.isWithdrawn = true;

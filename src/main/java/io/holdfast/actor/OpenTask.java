@@ -26,6 +26,7 @@ final class OpenTask {
       failures = run.number;
       return terms.pauseMs(failures);
     }
-    return Math.min(FIRST_WAIT_MS << Math.min(waits++, Byte.SIZE), ActorShard.LONGEST_RETRY_MS);
+    return run.hasNews() ? FIRST_WAIT_MS // its sender cannot store that yet
+        : Math.min(FIRST_WAIT_MS << Math.min(waits++, Byte.SIZE), ActorShard.LONGEST_RETRY_MS);
   }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,13 +30,20 @@ final class Outcomes {
   private final Map<Long, OutcomeExpected> expected = new TreeMap<>();
   private final Map<String, Long> named = new TreeMap<>();
   private final Map<Long, AttemptFailed> failures = new TreeMap<>();
+  private final LongPredicate hasFailed;
   private long bytes;
+  private long failedBytes; // the part of these that belongs to failed messages
+
+  /** @param hasFailed whether the actor keeps the message with that number as failed, before the fact in question */
+  Outcomes(LongPredicate hasFailed) {
+    this.hasFailed = hasFailed;
+  }
 
   /** Takes every fact of the actor. */
   void apply(ActorFact fact) {
     if (fact instanceof OutcomeExpected one) {
       forget(expected.put(one.number(), one));
-      bytes += ActorData.weigh(one);
+      count(one, 1);
       if (!one.name().isEmpty()) {
         named.put(one.name(), one.number());
       }
@@ -53,9 +61,15 @@ final class Outcomes {
 
   private void forget(OutcomeExpected gone) {
     if (gone != null) {
-      bytes -= ActorData.weigh(gone);
+      count(gone, -1);
       named.remove(gone.name(), gone.number());
     }
+  }
+
+  private void count(OutcomeExpected one, int sign) {
+    long more = sign * ActorData.weigh(one);
+    bytes += more;
+    failedBytes += hasFailed.test(one.number()) ? more : 0;
   }
 
   /** Null for a plain message. */
@@ -135,7 +149,11 @@ final class Outcomes {
     return Stream.concat(expected.values().stream(), failures.values().stream());
   }
 
-  long bytes() {
-    return bytes;
+  long failedBytes() {
+    return failedBytes;
+  }
+
+  long outboxBytes() {
+    return bytes - failedBytes;
   }
 }

@@ -7,8 +7,8 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.lang.reflect.Array;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,6 +17,13 @@ import java.util.function.Consumer;
 final class Recorder {
   private static final Future<Value> NO_ANSWER = Future.failedFuture(
       "a message or a reminder has no answer; to get one, use request or ask");
+  private static final String COMES_LATER = "the function of a request or a task runs before there is a result, and "
+      + "only its call is kept; use the result in the operation that you give to then()";
+  /** Whatever is chained to it would never run. */
+  private static final Future<?> NOT_YET = (Future<?>) Proxy.newProxyInstance(Future.class.getClassLoader(),
+      new Class<?>[] {Future.class}, (proxy, method, arguments) -> {
+        throw new BadArguments(COMES_LATER);
+      });
   private static final ClassValue<TypeModel> MODELS = new ClassValue<>() {
     @Override
     protected TypeModel computeValue(Class<?> declaration) {
@@ -66,7 +73,11 @@ final class Recorder {
   /** @param what the function is for, such as {@code a task} @throws BadArguments unless it makes exactly one call */
   static Recorded one(TypeModel type, String what, Consumer<Object> function) {
     List<Recorded> calls = new ArrayList<>(1);
-    function.accept(proxy(type, Promise.promise().future(), calls::add)); // a failed one would map to itself
+    try {
+      function.accept(proxy(type, NOT_YET, calls::add));
+    } catch (NullPointerException e) {
+      throw calls.isEmpty() ? e : new BadArguments(COMES_LATER);
+    }
     if (calls.size() != 1) {
       throw new BadArguments(what + " calls one method of " + type.name() + ", not " + calls.size() + "; call it on "
           + "the proxy that the function is given");

@@ -34,14 +34,18 @@ abstract class TaskCode {
   protected abstract void begin(TaskRun run, Runnable release);
 
   final void run(TaskRun run) {
-    synchronized (this) {
-      waiting.add(run);
-    }
-    run.onCancel(() -> {
+    Runnable withdraw = () -> {
       if (leave(waiting, run)) {
         run.loop().run(run::stopped);
       }
-    });
+    };
+    run.onCancel(withdraw); // first: once it waits, another thread may begin it, and sets its own
+    synchronized (this) {
+      waiting.add(run);
+    }
+    if (run.isCancelled()) {
+      withdraw.run();
+    }
     beginNext();
   }
 

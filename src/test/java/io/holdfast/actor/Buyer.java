@@ -51,4 +51,8 @@ public interface Buyer {
 
   @Internal
   Future<Void> explode(int number);
+
+  /** Every object has an operation of this name, too. */
+  @Internal
+  Future<Void> cancel(String text);
 }

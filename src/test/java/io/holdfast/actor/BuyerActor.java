@@ -90,6 +90,12 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   }
 
   @Override
+  public Future<Void> cancel(String text) {
+    send(ObjectCall.of("log", "put", text.length()));
+    return Future.succeededFuture();
+  }
+
+  @Override
   public Future<Void> explode(int number) {
     return state().notes().contains("mended") ? got(number) : Future.failedFuture("boom");
   }

@@ -112,6 +112,14 @@ class RequestsTest {
         actor -> twice(actor, 1).then((Script other, Integer number) -> other.run("x")),
         actor -> twice(actor, 1).then(Buyer::got).then(Buyer::done),
         actor -> twice(actor, 1).orElse((Buyer own, HoldfastException error) -> own.gotText(error.getMessage())),
+        actor -> twice(actor, 1).orElse((Buyer own, HoldfastException error) -> {
+          if (error instanceof TooLarge) {
+            own.done();
+          } else {
+            own.failed(error);
+          }
+        }),
+        actor -> actor.request(Buyer.class, "2", other -> other.twice(1).onSuccess(actor::note)),
         actor -> actor.request(Buyer.class, "2", other -> other.twice(1).map(number -> -number)).then(Buyer::got),
         actor -> actor.request(Buyer.class, "2", Buyer::notes)
             .then((Buyer own, List<String> texts) -> own.got(texts.size())));
@@ -162,6 +170,18 @@ class RequestsTest {
     kit.discard(kit.failed().get(0));
     openGate();
     assertThat(notes()).singleElement().asString().startsWith("Unknown: an operator has discarded gate.pass");
+  }
+
+  @Test
+  void failedRequestsCountAsFailedAndNotForTheOutbox() {
+    String large = "x".repeat(30_000);
+    Future<Void> latest;
+    do {
+      latest = run(actor -> twice(actor, -1).then((Buyer own) -> own.gotText(large)));
+    } while (latest.succeeded());
+    assertThat(latest.cause()).isInstanceOf(TooLarge.class).hasMessageContaining("retry or discard");
+    kit.restart().failed().forEach(kit::discard);
+    assertThat(kit.use().actors()).isZero();
   }
 
   @Test

@@ -273,6 +273,7 @@ class TasksTest {
         actor -> actor.task(Bank.class, bank -> bank.count("1")).then(Buyer::gotText),
         actor -> actor.task(Bank.class, Bank::ring).then(Buyer::charged),
         actor -> actor.task(Bank.class, bank -> { }),
+        actor -> actor.task(Bank.class, bank -> bank.charge("1").compose(first -> bank.charge("2"))),
         actor -> charge(actor).attempts(0),
         actor -> charge(actor).timeout(Duration.ZERO),
         actor -> charge(actor).timeout(Duration.ofDays(31)),
@@ -285,6 +286,24 @@ class TasksTest {
     assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank(), 2_001)::types).hasMessageContaining("at once");
     assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank()).withTasks(Earlier.Bank.class, () -> { })::types)
         .hasMessageContaining("both have the name 'bank'");
+  }
+
+  interface Echo {
+    String of(String text);
+  }
+
+  @Test
+  void largeResultsWaitForTheirContinuationsWhichMayStillSend() {
+    String result = "r".repeat(900_000);
+    Consumer<BuyerActor> half = actor -> IntStream.range(0, 24).forEach(i ->
+        actor.task(Echo.class, echo -> echo.of("a".repeat(600_000))).then(Buyer::cancel));
+    run(half.andThen(actor -> {
+      steps.add(half);
+      actor.send(Buyer.class, "1", Buyer::run);
+    }));
+    kit.stub(Echo.class, text -> result).advance(Duration.ofSeconds(5));
+    assertThat(kit.sent()).filteredOn(call -> call.object().equals("log")).hasSize(48);
+    assertThat(kit.failed()).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.TicketsExample;
@@ -70,7 +71,8 @@ class TicketsIT {
 
   @Test
   void theCommandOfTheExamplePrintsWhatItsReadmeShows() throws Exception {
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED),
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory,
+        Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED),
         List.of(TicketsExample.DIRECTORY.resolve("run").toAbsolutePath().toString()))) {
       run.awaitLine("the host was killed");
       assertThat(String.join("\n", run.ended().out())).matches("20 orders are placed\nthe host was killed, and starts "
@@ -99,8 +101,7 @@ class TicketsIT {
         host.start().awaitReady();
       }
       Map<String, String> ends = awaitEnds();
-      assertThat(Calls.await(objects.actor(Order.class, "0").reserved(1).<Object>mapEmpty().otherwise(e -> e), "a call"))
-          .isInstanceOf(Denied.class);
+      assertThatThrownBy(objects.actor(Order.class, "0").reserved(1)::await).isInstanceOf(Denied.class);
       try (InputStream books = URI.create(url + "/books").toURL().openStream()) {
         audit(ends, new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap());
       }

@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,12 +130,36 @@ class HostedTasksTest {
   }
 
   @Test
+  void requestsThatWaitInAQueueLeaveRoomForTheMessagesThatServeThem() {
+    await(objects.queue("jobs", String.class).size());
+    await(Future.all(IntStream.range(0, 2_100).mapToObj(key -> {
+      steps.add(actor -> actor.textOf(ObjectCall.of("jobs", "get")));
+      return objects.actor(Buyer.class, "later " + key).run();
+    }).toList()));
+    run(actor -> actor.textOf(ObjectCall.of("jobs", "put", "job")).then(Buyer::done));
+    assertThat(notes(1)).containsExactly("done");
+  }
+
+  @Test
+  void noContinuationBringsADroppedActorBack() {
+    deployBank();
+    await(Future.all(IntStream.range(0, 200).mapToObj(key -> {
+      steps.add(actor -> actor.bank(code -> code.charge("1")).then(Buyer::charged));
+      return objects.actor(Buyer.class, "" + key).run().compose(ran -> objects.call("buyer/" + key, "drop"));
+    }).toList()));
+    Events.until(() -> host.actors().get(0).waiting() + host.actors().get(0).tasks().get(0).open() == 0, "the ends");
+    assertThat(host.actors().get(0).actors()).isZero();
+  }
+
+  @Test
   void clientsNeitherSeeNorCallInternalOperations() {
     run(actor -> actor.note("made"));
     DictValue described = await(objects.describe("buyer/1"));
     assertThat(described.get("operations").toString()).contains("twice").doesNotContain("got");
     assertThatThrownBy(() -> await(buyer.got(1))).isInstanceOf(Denied.class);
     assertThatThrownBy(() -> kept.call("buyer/1", "done")).isInstanceOf(Denied.class);
+    assertThatThrownBy(() -> await(buyer.cancel("mine"))).isInstanceOf(Denied.class);
+    assertThat(await(objects.call("buyer/1", "cancel", 7)).truth()).as("that of every object").isFalse();
     assertThat(notes(1)).containsExactly("made");
   }
 }
