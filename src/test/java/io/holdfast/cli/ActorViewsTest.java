@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Buyer;
+import io.holdfast.actor.BuyerActor;
 import io.holdfast.actor.Shop;
 import io.holdfast.actor.Shop.Cart;
 import io.holdfast.actor.Shop.CartActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
 import io.holdfast.cli.settings.AuthKey;
+import io.holdfast.cli.settings.DeployedClasses;
 import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
@@ -22,11 +25,15 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +89,50 @@ class ActorViewsTest {
     assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  ON DISK  WAITING  LONGEST WAIT  FAILED");
     assertThat(shown.get(5)).matches("stock +500 +\\d+ +0 +0 +- +0");
     assertThat(shown.get(6)).matches("cart +0 +0 +0 +0 +- +0");
+  }
+
+  @Test
+  void topCountsTasksAndShowsTheLatestErrorAsPlainText() throws Exception {
+    Queue<Consumer<BuyerActor>> steps = new ConcurrentLinkedQueue<>(List.of(actor ->
+        actor.bank(Buyer.Bank::ring).pauses(Duration.ofHours(1), Duration.ofHours(1))));
+    Actors buyers = Actors.of(BuyerActor.class, () -> new BuyerActor(steps));
+    await(host.vertx().deployVerticle(tasks(buyers, BrokenBank.class.getName() + ":3")));
+    await(objects.actor(Buyer.class, "1").run());
+    assertThat(topWith("  1         1")).anyMatch(line -> line.matches("bank +buyer +0 +0 +1 +1")).last().asString()
+        .contains("Attempt 1 of 10 of the task bank.ring of 'buyer/1' has failed").doesNotContain("\u001b");
+  }
+
+  static final class BrokenBank implements Buyer.Bank, AutoCloseable {
+    @Override
+    public Future<Buyer.Receipt> charge(String order) {
+      return Future.failedFuture("no");
+    }
+
+    @Override
+    public int count(String text) {
+      return 0;
+    }
+
+    @Override
+    public void ring() {
+      throw new IllegalStateException("\u001b[2J");
+    }
+
+    @Override
+    public void close() {
+    }
+  }
+
+  private static Actors tasks(Actors before, String text) {
+    return new DeployedClasses(List.of(), "--classpath", null).tasks(before, text, "--tasks");
+  }
+
+  @Test
+  void aClassOfTasksThatCannotBeUsedSaysWhy() {
+    Map.of(Buyer.Bank.class.getName(), "no class that implements", BuyerActor.class.getName(), "no class that",
+        "shop.Missing", "cannot load", BrokenBank.class.getName() + ":many", "CLASS:N",
+        BrokenBank.class.getName() + ":0", "between 1 and 2000").forEach((text, why) ->
+        assertThatThrownBy(() -> tasks(Actors.of(), text)).hasMessageContaining(why));
   }
 
   @Test
