@@ -382,6 +382,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       return false;
     } else if (message.call().op().equals(WorkerTurn.REFUSED)) {
       unhandled = Refusal.inNotice(message.call(), refusal);
+      expected = Refusal.expectedIn(message);
     } else {
       Actor<?> actor;
       try {
@@ -389,7 +390,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       } catch (Throwable cannotRun) {
         return false;
       }
-      unhandled = tell(actor, Refusal.of(message, refusal), refusal, List.of(end));
+      unhandled = tell(actor, Refusal.of(message, refusal), refusal, expected, List.of(end));
     }
     if (unhandled != null && keepsFailures()) {
       commitAll(List.of(end));
@@ -416,7 +417,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       return;
     }
     commitAll(List.of(afterTurn(due)));
-    Refusal unhandled = tell(actor, refusal, failure, List.of());
+    Refusal unhandled = tell(actor, refusal, failure, null, List.of());
     if (unhandled != null && keepsFailures()) {
       keep(unhandled, newToken(), !call.hasFailedBefore());
     } else if (unhandled != null) {
@@ -439,10 +440,12 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /**
    * Lets the class handle a refusal, after {@link #begin}.
    *
+   * @param expected null unless a request or a task has failed
    * @param first are committed before what it does
    * @return what it has not handled; null if it has, or if a worker is going to be told
    */
-  private Refusal tell(Actor<?> actor, Refusal refusal, HoldfastException error, List<ActorFact> first) {
+  private Refusal tell(Actor<?> actor, Refusal refusal, HoldfastException error, OutcomeExpected expected,
+      List<ActorFact> first) {
     Effects wanted = effects;
     handlesRefusal = true;
     try {
@@ -452,7 +455,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       List<ActorFact> facts;
       try {
         if (actor == null) {
-          facts = List.of(refusal.notice(home.name(), error));
+          facts = List.of(refusal.notice(home.name(), error, expected));
         } else {
           actor.refused(refusal.call(), error);
           facts = wanted.facts(home.journal().protocol());

@@ -2,9 +2,11 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
@@ -66,10 +68,13 @@ record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, bool
   /**
    * The message by which an actor tells itself of this: no turn that stores a refusal can wait for a worker. The worker
    * reads the first four arguments.
+   *
+   * @param expected null unless it is about a request or a task
    */
-  MessageSent notice(String actor, HoldfastException why) {
+  MessageSent notice(String actor, HoldfastException why, OutcomeExpected expected) {
     Function<Value, MessageSent> with = args -> new MessageSent(0, ObjectCall.of(actor, WorkerTurn.REFUSED,
-        call.object(), call.op(), args, ActorReply.of(why), new Rest(toActor, reminder, repeats, stack)), false);
+        call.object(), call.op(), args, ActorReply.of(why),
+        new Rest(toActor, reminder, repeats, stack, Optional.ofNullable(expected))), false);
     try {
       MessageSent whole = with.apply(call.args());
       ActorObject.STORED.facts().encode(whole);
@@ -79,15 +84,24 @@ record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, bool
     }
   }
 
-  private record Rest(boolean toActor, Optional<String> reminder, boolean repeats, String stack) {
+  private record Rest(boolean toActor, Optional<String> reminder, boolean repeats, String stack,
+      @AbsentIfEmpty Optional<OutcomeExpected> expected) {
+    static Rest of(Arguments notice) {
+      return notice.size() > REPLY + 1 ? JavaValues.toJava(notice.value(REPLY + 1), Rest.class)
+          : new Rest(false, Optional.empty(), false, "", Optional.empty()); // version 0.3 has written it
+    }
+  }
+
+  /** Without this, an operator's retry of what the notice was about would be a plain message. Null for one. */
+  static OutcomeExpected expectedIn(MessageSent notice) {
+    return Rest.of(Arguments.of(notice.call().args())).expected.map(one -> one.numbered(notice.number())).orElse(null);
   }
 
   /** What a {@link #notice} was about, when {@code refused} has raised. */
   static Refusal inNotice(ObjectCall notice, HoldfastException raised) {
     Arguments parts = Arguments.of(notice.args());
     ActorReply reply = JavaValues.toJava(parts.value(REPLY), ActorReply.class);
-    Rest rest = parts.size() > REPLY + 1 ? JavaValues.toJava(parts.value(REPLY + 1), Rest.class)
-        : new Rest(false, Optional.empty(), false, ""); // version 0.3 has written it
+    Rest rest = Rest.of(parts);
     Refusal first = new Refusal(new ObjectCall(JavaValues.toJava(parts.value(0), String.class),
         JavaValues.toJava(parts.value(1), String.class), parts.value(2)), rest.toActor, rest.reminder, rest.repeats,
         ActorObject.shown(reply.code() + ": " + (reply.type().isEmpty() ? "" : reply.type() + ": ") + reply.message()),
