@@ -798,14 +798,19 @@ export interface PoolOptions extends CommonOptions {
 export interface SharedPool<V = any> extends SharedObject {
   /**
    * For hosts: has a worker run a method of an actor with this state, and returns what it wants to change. Stores
-   * nothing. With 'waits', it waits while no worker offers the type.
+   * nothing. With 'waits', it waits while no worker offers the type. A turn with 'task' is an attempt of a task of
+   * that actor.
    */
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
-      object | null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted:
-      boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null;
-      op: string; args: any })[]; cancelled: string[]; to_actors: boolean[] } | null; messages: ({ object: string; op:
-      string; args: any })[]; lacks: string | null }>;
+      object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean } | null
+      }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean;
+      version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op:
+      string; args: any })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: {
+      function: string; args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number;
+      longest_pause_ms: number } | null; then: { op: string; args: any; slot: any } | null; or_else: { op: string; args:
+      any; slot: any } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null } | null; messages: ({
+      object: string; op: string; args: any })[]; lacks: string | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -876,8 +881,9 @@ export interface SharedPool<V = any> extends SharedObject {
 
   /**
    * Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-   * pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms}; those of the
-   * latest offer count. Fails with ObjectGone if the worker is not attached.
+   * pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms, internal,
+   * tasks}; those of the latest offer count, with the internal methods and tasks of all attached workers. Fails
+   * with ObjectGone if the worker is not attached.
    */
   offerActor(type: string, worker: string, described: { doc: string; methods: object }): Promise<void>;
 
@@ -901,16 +907,20 @@ export interface SharedPool<V = any> extends SharedObject {
       readonly V[] | null; stack: string | null; instance: V | null } | null; object: { id: string; typeid: string;
       methods: readonly string[] } | null; unstarted: boolean | null; lacks?: string | null; effects?: { deleted:
       boolean; version: Integer; state: object | null; reminders: readonly ({ name: string; at_ms: Integer; every_ms:
-      Integer | null; op: string; args: unknown })[]; cancelled: readonly string[]; to_actors: readonly boolean[] } |
-      null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number;
-      function: string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id:
-      number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id:
-      number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
-      object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
-      number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
-      number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any |
-      null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
-      })[]>;
+      Integer | null; op: string; args: unknown })[]; cancelled: readonly string[]; to_actors: readonly boolean[];
+      plans?: readonly ({ message: Integer | null; task: { function: string; args: unknown; name: string | null;
+      timeout_ms: Integer; attempts: Integer; first_pause_ms: Integer; longest_pause_ms: Integer } | null; then: { op:
+      string; args: unknown; slot: unknown } | null; or_else: { op: string; args: unknown; slot: unknown } | null;
+      dropped: boolean })[] | null; cancelled_tasks?: readonly string[] | null } | null })[], most?: Integer, wait?:
+      number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named:
+      any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any;
+      attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named:
+      any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[];
+      named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string; key: string;
+      method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean | null;
+      time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean | null;
+      task?: { id: string; number: number; wants_result: boolean } | null }; args: V[]; named: any } | { type:
+      'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
@@ -1802,8 +1812,10 @@ export interface Host {
       used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk:
       number; waiting: number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms:
       number; text: string } | null; kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits:
-      number })[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count:
-      number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
+      number })[]; tasks: ({ name: string; running: number; waiting: number; retrying: number; failed_attempts: number;
+      last_error: { ago_ms: number; text: string } | null })[] })[]; losses: ({ object: string; type: string; outcome:
+      'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null
+      }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

@@ -1324,7 +1324,8 @@ class PoolOperations(ObjectOperations, Generic[V]):
     def act(self, turn: Dict[str, Any], args: Optional[List[V]] = None,
             named: Optional[Dict[Any, Any]] = None, waits: bool = True) -> Answer[Dict[str, Any]]:
         """For hosts: has a worker run a method of an actor with this state, and returns what it wants to change. Stores
-        nothing. With 'waits', it waits while no worker offers the type."""
+        nothing. With 'waits', it waits while no worker offers the type. A turn with 'task' is an attempt of a task of
+        that actor."""
         return self._call("act", turn, [] if args is None else args, {} if named is None else named, waits)
 
     def actor_asks(self, worker: str, task: int, question: ObjectCall) -> Answer[Dict[str, Any]]:
@@ -1388,8 +1389,9 @@ class PoolOperations(ObjectOperations, Generic[V]):
 
     def offer_actor(self, type: str, worker: str, described: Dict[str, Any]) -> Answer[None]:
         """Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
-        pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms}; those of the
-        latest offer count. Fails with ObjectGone if the worker is not attached."""
+        pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms, internal,
+        tasks}; those of the latest offer count, with the internal methods and tasks of all attached workers. Fails with
+        ObjectGone if the worker is not attached."""
         return self._call("offer_actor", type, worker, described)
 
     def offered(self) -> Answer[Dict[str, Any]]:

@@ -22,9 +22,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A user's class of actors: its operations, the form of its state, and how to make an instance. Immutable. */
 final class ActorClass {
@@ -79,10 +81,13 @@ final class ActorClass {
   ActorClass(String name, HostedClass described, ActorRules rules) {
     this.rules = rules;
     described.requireFitForActors(name);
+    List<String> internal = rules.internal().orElse(List.of());
+    HostedClass.requireFitForActors(name, internal);
     List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
         OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
     type = ActorObject.STORED.withModel(new TypeModel(name, described.doc(), AnyActor.class, operations,
-        OperationModel.passedOn(name, WorkerTurn.REFUSED, "", false)));
+        Stream.concat(internal.stream().map(method -> OperationModel.passedOnInternally(name, method)),
+            Stream.of(OperationModel.passedOn(name, WorkerTurn.REFUSED, "", false))).toArray(OperationModel[]::new)));
     state = null;
     factory = null;
     deployment = null;
@@ -159,6 +164,11 @@ final class ActorClass {
   /** Empty for no limit. */
   Optional<Long> timeLimitMs() {
     return rules.timeLimitMs();
+  }
+
+  /** The functions that its workers run as tasks, and how many of each at once. */
+  Map<String, Integer> tasksOfWorkers() {
+    return rules.tasks().orElse(Map.of());
   }
 
   /** Null unless this thread runs a factory. */

@@ -101,8 +101,16 @@ public final class ActorClasses implements Shareable {
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
     byType = now;
     Map<String, TaskCode> code = new HashMap<>();
+    ofWorkers.values().forEach(type -> type.tasksOfWorkers().forEach((function, atOnce) -> {
+      TaskCode made = new WorkerTasks(type.name(), function, atOnce);
+      TaskCode known = tasks.get(made.name); // it knows which attempts run
+      code.put(made.name, known != null && known.atOnce == atOnce ? known : made);
+    }));
     deployedTasks.values().forEach(all -> all.forEach(one -> code.put(one.name, one)));
+    Map<String, TaskCode> before = tasks;
     tasks = code;
+    before.values().stream().filter(one -> one instanceof WorkerTasks && code.get(one.name) != one)
+        .forEach(TaskCode::replaced);
     listeners.forEach(Runnable::run);
   }
 

@@ -202,7 +202,8 @@ final class MessageRelay {
   private Message note(ActorCell sender, MessageSent fact, OutcomeExpected expected, TraceContext trace) {
     String name = fact.call().object();
     OpenTask task = expected == null ? null
-        : expected.task().map(terms -> new OpenTask(terms, sender.counts.tasks(name))).orElse(null);
+        : expected.task().map(terms -> new OpenTask(terms, sender.counts.tasks(name),
+            expected.then().filter(Continuation::takesOutcome).isPresent())).orElse(null);
     Target target = (task == null ? targets : tasks).computeIfAbsent(name, first -> new Target(name, task != null));
     Lane lane = target.lanes.computeIfAbsent(task == null ? sender : fact.number(),
         key -> new Lane(key, sender, target));

@@ -6,6 +6,10 @@ final class OpenTask {
 
   final TaskTerms terms;
   final TaskCounts counts;
+  /** Whether a continuation takes its result. */
+  final boolean wantsResult;
+  /** How often a worker was lost while it ran the task. Only its attempts use this, one after the other. */
+  volatile int losses;
   int failures;
   /** The end of its latest pause, on the host's clock. */
   long untilMs;
@@ -13,7 +17,8 @@ final class OpenTask {
   String trouble;
   private int waits; // how often in a row
 
-  OpenTask(TaskTerms terms, TaskCounts counts) {
+  OpenTask(TaskTerms terms, TaskCounts counts, boolean wantsResult) {
+    this.wantsResult = wantsResult;
     this.terms = terms;
     this.counts = counts;
   }

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.types.pool.ActorRules;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -7,11 +8,11 @@ import java.util.Set;
 /** Runs the tasks of one name, for all partitions of a host. Only so many run at once. Thread-safe. */
 abstract class TaskCode {
   /** The highest limit. Each partition offers as many attempts. */
-  static final int MOST_AT_ONCE = 2_000;
+  static final int MOST_AT_ONCE = ActorRules.MOST_AT_ONCE;
   static final int AT_ONCE = 100;
 
   final String name;
-  private final int atOnce;
+  final int atOnce;
   private final Set<TaskRun> waiting = new LinkedHashSet<>(); // this and the rest: guarded by this
   private final Set<TaskRun> placed = new LinkedHashSet<>();
   private boolean isReplaced;

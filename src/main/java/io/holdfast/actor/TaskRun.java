@@ -18,6 +18,7 @@ final class TaskRun extends Attempt {
   private enum End { NOT_RUN, FAILED, FINAL }
 
   final TaskCode code;
+  final OpenTask task;
   final TaskTerms terms;
   /** 1 for the first attempt. */
   final int number;
@@ -29,6 +30,7 @@ final class TaskRun extends Attempt {
   TaskRun(MessageRelay.Message sent, ActorCell from, TaskCode code) {
     super(sent, from, 0, 0, null, PartitionLayout.UNDIVIDED);
     this.code = code;
+    task = sent.task;
     terms = sent.task.terms;
     number = sent.task.failures + 1;
     counts = sent.task.counts;

@@ -23,13 +23,18 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.RequestResults;
 import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.ActorEffects.ActorPlan;
 import io.holdfast.types.pool.ActorEffects.NewReminder;
+import io.holdfast.types.pool.ActorEffects.NewTask;
+import io.holdfast.types.pool.ActorEffects.NextCall;
 import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -58,7 +63,7 @@ final class WorkerTurn {
   /** The type of the error, which has no stack, of a method that has lost too many workers. */
   static final String WORKERS_LOST = "RuntimeError";
   private static final TypeModel POOL = TypeModel.of(SharedPool.class);
-  private static final OperationModel ACT = POOL.operation("act");
+  static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
@@ -168,8 +173,8 @@ final class WorkerTurn {
     }
   }
 
-  private Arguments arguments() {
-    Arguments given = call.arguments();
+  /** Those of the pool's {@code act}. */
+  static Arguments toAct(ActorTurn turn, Arguments given, boolean waits) {
     List<Value> args = new ArrayList<>();
     Map<Value, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < given.size(); i++) {
@@ -179,24 +184,33 @@ final class WorkerTurn {
         named.put(Value.of(given.name(i)), given.value(i));
       }
     }
+    return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named), Value.of(waits));
+  }
+
+  private Arguments arguments() {
     ActorData data = home.object().data();
     Map<String, Long> reminders = data.reminders().keySet().stream().map(effects::reminder).filter(Objects::nonNull)
         .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
     ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
         home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs(),
-        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())),
-        Optional.ofNullable(trace).map(TraceContext::headers));
+        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())
+            || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
+        Optional.ofNullable(trace).map(TraceContext::headers), Optional.of(true), Optional.empty());
     // Only so many reminders run at a time, so one that waited would hold up those of other types.
-    return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named),
-        Value.of(!(call instanceof ReminderCall)));
+    return toAct(turn, call.arguments(), !(call instanceof ReminderCall));
+  }
+
+  /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
+  static HoldfastException errorOf(Failed raised) {
+    return Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
+        .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised);
   }
 
   private void failed(HoldfastException why) {
     long leftMs = call.deadlineMs() == Call.NO_DEADLINE ? Long.MAX_VALUE : call.deadlineMs() - home.clock().nowMs();
     if (why instanceof Failed raised) {
-      result.tryFail(Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
-          .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised));
+      result.tryFail(errorOf(raised));
     } else if (why instanceof Timeout || leftMs <= 0) {
       giveUp(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
           + "'holdfast top' says if no worker offers the type " + home.code().name()));
@@ -230,20 +244,55 @@ final class WorkerTurn {
     wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state)));
     wanted.cancelled().forEach(effects::cancelReminder);
     wanted.reminders().forEach(this::remind);
+    List<Outgoing> sent = new ArrayList<>(messages.size());
     for (int i = 0; i < messages.size(); i++) {
       if (wanted.toActors().get(i) && !method.equals(REFUSED)) {
         requireOperation(messages.get(i));
       }
-      effects.send(messages.get(i), wanted.toActors().get(i));
+      sent.add(effects.send(messages.get(i), wanted.toActors().get(i)));
+    }
+    wanted.cancelledTasks().ifPresent(names -> names.forEach(effects::cancelTask));
+    wanted.plans().ifPresent(plans -> plans.forEach(plan -> note(plan, sent)));
+  }
+
+  private void note(ActorPlan plan, List<Outgoing> sent) {
+    Outgoing outgoing = plan.task().map(this::task)
+        .or(() -> plan.message().filter(at -> at >= 0 && at < sent.size()).map(sent::get))
+        .orElseThrow(() -> new BadArguments("a plan has a task, or the position of a message; correct the worker"));
+    plan.then().map(this::continuation).ifPresent(outgoing::then);
+    plan.orElse().map(this::continuation).ifPresent(outgoing::orElse);
+    if (plan.dropped()) {
+      outgoing.drop();
+    }
+  }
+
+  /** Only one that workers have offered for this type: a worker's user must not reach the tasks of others. */
+  private Outgoing task(NewTask task) {
+    String name = ActorRules.nameOfTasks(home.code().name(), task.function());
+    if (home.cell.shard.table().classes().tasks(name) == null) {
+      throw new Unavailable(call + " had no effect: " + ActorClasses.missingTasks(name));
+    }
+    Outgoing outgoing = effects.task(new ObjectCall(name, WorkerTasks.RUN, task.args()),
+        new TaskTerms(task.timeoutMs(), task.attempts(), task.firstPauseMs(), task.longestPauseMs(), 0));
+    task.name().ifPresent(given -> effects.name(outgoing, given));
+    return outgoing;
+  }
+
+  private Continuation continuation(NextCall next) {
+    requireOwn("a continuation", next.op());
+    return new Continuation(next.op(), next.args(), next.slot());
+  }
+
+  private void requireOwn(String what, String op) {
+    if (home.cell.shard.table().classes().lacks(home.code().name(), op)) {
+      throw new BadArguments(what + " calls a method of its actor, and " + home.code().name() + " has no '"
+          + HoldfastException.shortened(op) + "'; check the name");
     }
   }
 
   private void remind(NewReminder reminder) {
     ObjectCall own = new ObjectCall(home.name(), reminder.op(), reminder.args());
-    if (home.cell.shard.table().classes().lacks(home.code().name(), own.op())) {
-      throw new BadArguments("a reminder calls a method of its actor, and " + home.code().name() + " has no '"
-          + HoldfastException.shortened(own.op()) + "'; check the name");
-    }
+    requireOwn("a reminder", own.op());
     Arguments.of(own.args());
     reminder.everyMs().ifPresentOrElse(ms -> effects.remindEvery(reminder.name(), reminder.atMs(), ms, own),
         () -> effects.remind(reminder.name(), reminder.atMs(), 0, own));

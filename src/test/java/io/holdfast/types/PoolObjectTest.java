@@ -25,9 +25,11 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -725,6 +727,62 @@ class PoolObjectTest {
     kit.call("w1", "", "actor_sends", id("w1"), number(task), List.of(message)).result();
     handIn("w1", answer(task, 1)).result();
     assertThat(call.failure()).hasMessageContaining("'to_actors' has 0");
+  }
+
+  private KitCall offerOrder(String worker, List<String> methods, List<String> internal, Map<String, Integer> tasks) {
+    return kit.call(worker, "", "offer_actor", "order", id(worker), Map.of("doc", "", "methods",
+        methods.stream().collect(Collectors.toMap(name -> name, name -> Map.of("doc", "", "reads", false))),
+        "rules", Map.of("handles_refusals", false, "internal", internal, "tasks", tasks)));
+  }
+
+  private KitCall attempt(String function) {
+    return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
+        Map.of(), 0, Optional.empty(), Optional.of(4_000L), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true)))));
+  }
+
+  private KitCall takeAttempt(String worker) {
+    return kit.call(worker, "", "take", id(worker), List.of(), 1, null, "tasks");
+  }
+
+  @Test
+  void anAttemptGoesOnlyToTheThreadForTasksAndItsTimeBeginsThere() {
+    attach("w1");
+    attach("old");
+    offerOrder("w1", List.of(), List.of(), Map.of("charge", 1)).result();
+    offerOrder("old", List.of(), List.of(), Map.of()).result();
+    assertThat(attempt("refund").result().toString()).contains("the task 'order.refund'");
+    List<KitCall> others = List.of(take("w1"), takeAttempt("old"));
+    KitCall call = attempt("charge");
+    kit.passTime(60_000);
+    long id = number(task(takeAttempt("w1")));
+    KitCall news = takeAttempt("w1");
+    kit.passTime(3_999);
+    assertThat(call.isAnswered()).isFalse();
+    kit.passTime(1);
+    assertThat(call.failure()).hasMessageContaining("longer than 4000 ms");
+    assertThat(task(news)).isEqualTo(DictValue.of("type", "cancel_task", "id", id));
+    assertThat(others).noneMatch(KitCall::isAnswered);
+  }
+
+  @Test
+  void attemptsLeaveHalfOfThePoolToOtherCalls() {
+    kit = ObjectKit.of(TYPE, "calls", 4);
+    attach("w1");
+    offerOrder("w1", List.of("add"), List.of(), Map.of("charge", 9)).result();
+    assertThat(List.of(attempt("charge"), attempt("charge"), act("order"))).noneMatch(KitCall::isAnswered);
+    assertThat(attempt("charge").failure()).hasMessageContaining("half of the pool");
+  }
+
+  @Test
+  void offersOfInternalMethodsAndTasksHaveLimits() {
+    attach("w1");
+    assertThat(List.of(offerOrder("w1", List.of(), List.of("drop"), Map.of()),
+        offerOrder("w1", List.of(), List.of(), Map.of("a.b", 1)),
+        offerOrder("w1", List.of(), List.of(), Map.of("a", 2_001))))
+        .allMatch(offer -> offer.failure() instanceof BadArguments);
+    assertThat(offerOrder("w1", List.of(), Collections.nCopies(1 << 18, "a"), Map.of()).failure())
+        .hasMessageContaining("offer less");
   }
 
   private KitCall act(String type, String key, Optional<Long> limitMs) {

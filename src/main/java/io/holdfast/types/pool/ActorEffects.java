@@ -1,9 +1,11 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What a method of an actor has done in a worker. The messages themselves come with {@code actor_sends}, where the
@@ -14,11 +16,42 @@ import java.util.Optional;
  * @param reminders that were set
  * @param cancelled names of reminders
  * @param toActors for each message, whether its target is meant to be an actor
+ * @param plans its requests and tasks; empty if it has made none
+ * @param cancelledTasks names of earlier tasks; empty if it has cancelled none
  */
 public record ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
-    List<String> cancelled, List<Boolean> toActors) {
+    List<String> cancelled, List<Boolean> toActors, @AbsentIfEmpty Optional<List<ActorPlan>> plans,
+    @AbsentIfEmpty Optional<List<String>> cancelledTasks) {
+
+  /** Without requests and tasks. */
+  public ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
+      List<String> cancelled, List<Boolean> toActors) {
+    this(deleted, version, state, reminders, cancelled, toActors, Optional.empty(), Optional.empty());
+  }
 
   /** A reminder. @param everyMs empty if it comes once */
   public record NewReminder(String name, long atMs, Optional<Long> everyMs, String op, Value args) {
+  }
+
+  /**
+   * A request or a task.
+   *
+   * @param message of a request: the position of its message
+   * @param dropped whether the actor has deleted itself afterwards. Then no continuation runs
+   */
+  @ApiStatus.Internal
+  public record ActorPlan(Optional<Integer> message, Optional<NewTask> task, Optional<NextCall> then,
+      Optional<NextCall> orElse, boolean dropped) {
+  }
+
+  /** A task. @param name by which its actor can cancel it; empty for none */
+  @ApiStatus.Internal
+  public record NewTask(String function, Value args, Optional<String> name, long timeoutMs, int attempts,
+      long firstPauseMs, long longestPauseMs) {
+  }
+
+  /** A continuation. @param slot the position or name that the outcome gets among the arguments; None for neither */
+  @ApiStatus.Internal
+  public record NextCall(String op, Value args, Value slot) {
   }
 }

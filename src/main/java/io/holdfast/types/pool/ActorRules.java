@@ -1,9 +1,13 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -13,18 +17,39 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param handlesRefusals whether it has a {@code refused} of its own
  * @param timeLimitMs how long a worker may run a method; empty for no limit
+ * @param internal the methods that only actors can call. The {@link HostedClass} lacks them, so no host exposes them
+ * @param tasks the functions that its actors can run as tasks, and how many of each may run at once
  */
 @ApiStatus.Internal
-public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
+public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
+    @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks) {
+  /** The highest limit for the tasks of one name. */
+  public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
   public static final ActorRules UNKNOWN = new ActorRules(true, Optional.empty());
   static final String KEY = "rules";
 
-  /** @throws BadArguments if the time limit is not positive */
+  /** @throws BadArguments if a limit is out of its range, or a task cannot have its name */
   public ActorRules {
     if (timeLimitMs.orElse(1L) < 1) {
       throw new BadArguments("a time limit is 1 ms or more, not " + timeLimitMs.get());
     }
+    tasks.orElse(Map.of()).forEach((name, atOnce) -> {
+      if (!name.matches("[\\p{L}\\p{Nd}_]{1,200}") || atOnce == null || atOnce < 1 || atOnce > MOST_AT_ONCE) {
+        throw new BadArguments("the task '" + HoldfastException.shortened(name) + "' needs a name of up to 200 "
+            + "letters, digits and underscores, and a limit of 1 to " + MOST_AT_ONCE + " at once; correct it");
+      }
+    });
+  }
+
+  /** Without internal methods and tasks. */
+  public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
+    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty());
+  }
+
+  /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */
+  public static String nameOfTasks(String type, String function) {
+    return type + "." + function;
   }
 
   /** @throws BadArguments if the description of the class has rules that are malformed */
@@ -33,7 +58,8 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
       return described instanceof DictValue offer && offer.get(KEY) instanceof DictValue rules
           ? Optional.of(JavaValues.toJava(rules, ActorRules.class)) : Optional.empty();
     } catch (IllegalArgumentException unfit) {
-      throw new BadArguments("'rules' has handles_refusals and time_limit_ms: " + unfit.getMessage());
+      throw new BadArguments("'rules' has handles_refusals, time_limit_ms, internal and tasks: "
+          + unfit.getMessage());
     }
   }
 }

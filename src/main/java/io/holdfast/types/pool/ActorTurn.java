@@ -4,6 +4,7 @@ import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import java.util.Map;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * All that a worker has to know of an actor to run one of its methods.
@@ -16,11 +17,39 @@ import java.util.Optional;
  * @param timeLimitMs how long the method may run; the pool sees to that
  * @param dataOnly true if the caller opens no instances, so that the worker should convert the result to data
  * @param trace the W3C headers of the operation's span, if it is part of a trace
+ * @param takesPlans true if the hosts read requests and tasks in the effects. Those of version 0.3 would ignore them
+ * @param task present if this is an attempt of a task. Then {@code method} is its function, and there is no state
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
     @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly,
-    @AbsentIfEmpty Optional<Map<String, String>> trace) {
+    @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
+    @AbsentIfEmpty Optional<AttemptOfTask> task) {
+  /** The name of the thread with which a worker takes the attempts of tasks, and hears that they are cancelled. */
+  static final String THREAD_OF_TASKS = "tasks";
+  /** The type of the error with which the pool ends an attempt at its time limit. */
+  @ApiStatus.Internal
+  public static final String TOO_LONG = "holdfast.TimeLimit";
+
+  /**
+   * An attempt of a task.
+   *
+   * @param id that all attempts of the task share
+   * @param number 1 for the first
+   * @param wantsResult false if no continuation takes the result
+   */
+  @ApiStatus.Internal
+  public record AttemptOfTask(String id, int number, boolean wantsResult) {
+  }
+
+  /** Of a method that can make no requests and no tasks. */
+  public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
+      long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
+      Optional<Map<String, String>> trace) {
+    this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace,
+        Optional.empty(), Optional.empty());
+  }
+
   /** Of a client's call, without a time limit. */
   public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
       long nowMs) {

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ActorNames;
 import io.holdfast.object.ObjectOperations;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,7 +23,13 @@ public record HostedClass(String doc, Map<String, HostedMethod> methods) {
       throw new BadArguments("'" + HoldfastException.shortened(type) + "' cannot be a type of actors; use up to 100 "
           + "lower-case letters, digits and underscores, a letter first");
     }
-    for (String method : methods.keySet()) {
+    requireFitForActors(type, methods.keySet());
+  }
+
+  /** @throws BadArguments if actors cannot have methods with these names */
+  @ApiStatus.Internal
+  public static void requireFitForActors(String type, Collection<String> methods) {
+    for (String method : methods) {
       // Standard-library clients put these names into source code, and run that.
       if (!method.matches("\\p{L}[\\p{L}\\p{Nd}_]{0,199}") || ObjectOperations.MODEL.find(method) != null) {
         throw new BadArguments(type + " cannot have the method '" + HoldfastException.shortened(method) + "'; use up "

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * @param isSuspect whether the call may be what kills workers, so that it must not run beside another such call
  */
 record Need(Kind kind, String name, Set<Long> declinedBy, String lacks, boolean isSuspect) {
-  enum Kind { FUNCTION, CLASS, CODE, ACTOR }
+  enum Kind { FUNCTION, CLASS, CODE, ACTOR, TASK }
 
   /** That the worker accepts functions by value. */
   static final Need CODE = new Need(Kind.CODE, "");
@@ -33,9 +33,13 @@ record Need(Kind kind, String name, Set<Long> declinedBy, String lacks, boolean 
     return new Need(Kind.ACTOR, type);
   }
 
+  static Need task(String type, String function) {
+    return new Need(Kind.TASK, ActorRules.nameOfTasks(type, function));
+  }
+
   /** What to tell the operator if no worker meets it. */
   String missing() {
-    return wasDeclined() ? lacks : "the actor type '" + name + "'";
+    return wasDeclined() ? lacks : (kind == Kind.TASK ? "the task '" : "the actor type '") + name + "'";
   }
 
   boolean wasDeclined() {

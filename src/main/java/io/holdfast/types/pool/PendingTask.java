@@ -3,6 +3,7 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
+import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class PendingTask {
   private int refusals;
   private long declinedAtMs;
   private ActorTask actor; // null unless it is a method of an actor
+  private Clock.Timer limit; // null unless a worker runs it as the attempt of a task
   private TaskAnswer<Value> answer;
   private HoldfastException failure;
 
@@ -63,6 +65,19 @@ final class PendingTask {
   /** Null unless it is a method of an actor. */
   ActorTask actor() {
     return actor;
+  }
+
+  /** Whether it is an attempt of an actor's task. */
+  boolean isAttempt() {
+    return need != null && need.kind() == Need.Kind.TASK;
+  }
+
+  /** Stops the earlier timer. @param timer null for none */
+  void limitedBy(Clock.Timer timer) {
+    if (limit != null) {
+      limit.stop();
+    }
+    limit = timer;
   }
 
   long id() {

@@ -17,6 +17,12 @@ sealed interface PoolFact {
   record ActorOffered(long worker, String name, HostedClass described) implements PoolFact {
   }
 
+  /** What a worker has for that type besides its public methods. See {@link ActorRules}. */
+  @SinceProtocol(4)
+  record InternalsOffered(long worker, String name, List<String> internal, Map<String, Integer> tasks)
+      implements PoolFact {
+  }
+
   /** A worker takes no more calls. */
   record WorkerLeaving(long worker) implements PoolFact {
   }

@@ -12,7 +12,6 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
-import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Wait;
 import io.holdfast.object.HostedPool;
@@ -20,6 +19,7 @@ import io.holdfast.object.SharedObject;
 import io.holdfast.overview.Use;
 import io.holdfast.types.pool.OfferedCode.AttachedWorker;
 import io.holdfast.types.pool.PoolFact.ActorOffered;
+import io.holdfast.types.pool.PoolFact.InternalsOffered;
 import io.holdfast.types.pool.PoolFact.ObjectForgotten;
 import io.holdfast.types.pool.PoolFact.TaskOver;
 import io.holdfast.types.pool.PoolFact.TasksTaken;
@@ -194,7 +194,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       end(task);
       return reader.apply(task);
     }, () -> giveUp(task));
-    if (task.runsOnce()) {
+    if (task.runsOnce() && !task.isAttempt()) {
       mayRunElsewhere();
     }
     tasks.add(task);
@@ -220,7 +220,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private void giveUp(PendingTask task) {
     end(task);
     if (task.isTaken()) {
-      task.worker().abandon(task.id());
+      task.worker().abandon(task);
     }
   }
 
@@ -345,8 +345,14 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     }
   }
 
-  /** A method that all workers of its type decline would hold up the other calls of its actor. */
+  /**
+   * A method that all workers of its type decline would hold up the other calls of its actor. A task waits in its
+   * outbox, where the operator sees it.
+   */
   private boolean mayWaitForAnother(PendingTask task) {
+    if (task.isAttempt()) {
+      return workers.count(task.need()) > (task.worker().offers(task.need()) ? 1 : 0);
+    }
     return task.actor() == null || task.worker().isLeaving() || workers.count(task.need()) > 1;
   }
 
@@ -366,14 +372,28 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
         && (given.tasks.isEmpty() || weight + task.weight() <= HEAVIEST_TAKEN); task = tasks.next(worker, thread)) {
       weight += task.weight();
       given.tasks.add(task);
-      all.add(tasks.take(task, worker, session, nowMs()));
+      WorkerTask<Value> taken = tasks.take(task, worker, session, nowMs());
+      all.add(taken);
       if (task.actor() != null) {
         setTimers(task, task.actor());
+      } else if (taken instanceof WorkerTask.CallActor<Value> attempt) {
+        limit(task, attempt.turn());
       }
     }
     latest = given;
     commit(new TasksTaken(worker.number(), given.tasks.stream().map(PendingTask::id).toList()));
     return all;
+  }
+
+  private void limit(PendingTask attempt, ActorTurn turn) {
+    turn.timeLimitMs().ifPresent(limitMs -> attempt.limitedBy(after(limitMs, () -> {
+      if (!attempt.isOver()) {
+        attempt.worker().abandon(attempt);
+        attempt.answer(new TaskAnswer<>(attempt.id(), Value.none(), Optional.of(new TaskError<>(ActorTurn.TOO_LONG,
+            "it took longer than " + limitMs + " ms", Optional.empty(), Optional.empty(), Optional.empty())),
+            Optional.empty()));
+      }
+    })));
   }
 
   private void setTimers(PendingTask task, ActorTask method) {
@@ -383,7 +403,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     }
     turn.timeLimitMs().ifPresent(limitMs -> method.own(after(limitMs, () -> {
       if (!task.isOver() && !methods.isAbandoned(task)) {
-        task.worker().abandon(task.id());
+        task.worker().abandon(task);
         task.fail(new Failed("holdfast.Timeout", turn.type() + "." + turn.method() + " took longer than " + limitMs
             + " ms at the worker " + task.worker().name() + ", the time limit of its class, and had no effect; make "
             + "it faster, or raise the limit"));
@@ -428,17 +448,23 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     PoolWorker worker = staying(id);
     Map<String, HostedClass> own = new HashMap<>(worker.actors());
     own.put(type, described);
-    requireShort(List.of(), own);
+    InternalsOffered internals = new InternalsOffered(worker.number(), type,
+        rules.flatMap(ActorRules::internal).orElse(List.of()), rules.flatMap(ActorRules::tasks).orElse(Map.of()));
+    Map<String, InternalsOffered> ownInternals = new HashMap<>(worker.internals());
+    ownInternals.put(type, internals);
+    requireShort(ownInternals.values().stream()
+        .flatMap(its -> Stream.concat(its.internal().stream(), its.tasks().keySet().stream())).toList(), own);
     described.requireFitForActors(type);
+    HostedClass.requireFitForActors(type, internals.internal());
     if (!workers.offers(Need.actor(type)) && workers.actors().size() >= MOST_ACTOR_TYPES) {
       throw new TooLarge("the workers offer " + MOST_ACTOR_TYPES + " types of actors, the limit; end some of them");
     }
+    if (!internals.internal().isEmpty() || !internals.tasks().isEmpty() || worker.internals().containsKey(type)) {
+      commit(internals); // first, because it is refused while a host has version 0.3
+    }
     commit(new ActorOffered(worker.number(), type, described));
     worker.lookForWork();
-    DictValue ofAllWorkers = (DictValue) JavaValues.toValue(workers.actors().get(type));
-    Map<Value, Value> offer = new LinkedHashMap<>(ofAllWorkers.entries());
-    rules.ifPresent(given -> offer.put(Value.of(ActorRules.KEY), JavaValues.toValue(given)));
-    DictValue entry = DictValue.of(type, new DictValue(offer));
+    DictValue entry = workers.published(type, rules);
     return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(entry), published -> {
       if (published.failed()) {
         throw Call.errorOf(published.cause());
@@ -457,6 +483,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
 
   @Override
   public Future<ActorOutcome<Value>> act(ActorTurn turn, List<Value> args, Map<String, Value> named, boolean waits) {
+    if (turn.task().isPresent()) {
+      return attempt(turn, args, named);
+    }
     Need need = Need.actor(turn.type());
     if (!waits && !workers.offers(need)) {
       return Future.succeededFuture(ActorTask.lacking(need.missing()));
@@ -471,6 +500,21 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     return ask(task(id, need, ActorTask.TRIES, weight(args, named) + Weight.of(turn.state(), mostBytes),
         (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named))
         .of(new ActorTask(turn, originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
+  }
+
+  /** It runs once, and does not wait for a worker to come: the host of its actor tries it again. */
+  private Future<ActorOutcome<Value>> attempt(ActorTurn turn, List<Value> args, Map<String, Value> named) {
+    Need need = Need.task(turn.type(), turn.method());
+    if (!workers.offers(need)) {
+      return Future.succeededFuture(ActorTask.lacking(need.missing()));
+    } else if (!tasks.hasRoomForAttempt()) {
+      throw new Unavailable("the tasks that run take half of the pool, and the rest is for other calls; raise its "
+          + "options 'calls' and 'bytes'");
+    }
+    long id = newToken();
+    return ask(task(id, need, 1, weight(args, named),
+        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)),
+        task -> new ActorOutcome<>(task.answer().result(), Optional.empty(), List.of(), task.answer().lacks()));
   }
 
   @Override
@@ -580,6 +624,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       workers.add(new PoolWorker(attached, openOnLook(), openOnLook(), openOnLook(), openOnLook()));
     } else if (fact instanceof ActorOffered actor) {
       workers.find(actor.worker()).offer(actor);
+    } else if (fact instanceof InternalsOffered internals) {
+      workers.find(internals.worker()).offer(internals);
     } else if (fact instanceof WorkerLeaving leaving) {
       workers.find(leaving.worker()).retire();
     } else if (fact instanceof WorkerLost lost) {
@@ -611,7 +657,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   @Override
   protected boolean changesState(PoolFact fact) {
     return fact instanceof WorkerAttached || fact instanceof WorkerLeaving || fact instanceof WorkerLost
-        || fact instanceof ActorOffered;
+        || fact instanceof ActorOffered || fact instanceof InternalsOffered;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.WaitLine;
 import io.holdfast.types.pool.PoolFact.ActorOffered;
+import io.holdfast.types.pool.PoolFact.InternalsOffered;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
 import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.value.Value;
@@ -32,6 +33,7 @@ final class PoolWorker {
   private final WorkerAttached attached;
   private final Set<Need> offers = new HashSet<>();
   private final Map<String, HostedClass> actors = new TreeMap<>();
+  private final Map<String, InternalsOffered> internals = new TreeMap<>(); // by type; most have none
   private final WorkerThread any; // for all that belongs to no thread
   private final Map<String, WorkerThread> threads = new HashMap<>(); // that have objects of their own, by name
   private final WaitLine listeners;
@@ -76,13 +78,26 @@ final class PoolWorker {
 
   /** The facts that give a pool this worker. */
   Stream<PoolFact> facts() {
-    return leaving ? Stream.of(attached, new WorkerLeaving(number())) : Stream.concat(Stream.of(attached),
+    return leaving ? Stream.of(attached, new WorkerLeaving(number())) : Stream.concat(
+        Stream.concat(Stream.of(attached), internals.values().stream()),
         actors.entrySet().stream().map(each -> new ActorOffered(number(), each.getKey(), each.getValue())));
   }
 
   void offer(ActorOffered actor) {
     actors.put(actor.name(), actor.described());
     offers.add(Need.actor(actor.name()));
+  }
+
+  void offer(InternalsOffered now) {
+    InternalsOffered before = internals.put(now.name(), now);
+    if (before != null) {
+      before.tasks().keySet().forEach(function -> offers.remove(Need.task(now.name(), function)));
+    }
+    now.tasks().keySet().forEach(function -> offers.add(Need.task(now.name(), function)));
+  }
+
+  Map<String, InternalsOffered> internals() {
+    return internals;
   }
 
   /** The classes of its actors, by type. */
@@ -140,6 +155,15 @@ final class PoolWorker {
   /** Those who wait for whatever comes. */
   WaitLine takers() {
     return any.takers();
+  }
+
+  /** Where it takes calls with this need; null if it never has. Tasks leave the takers of methods to these. */
+  WorkerThread threadFor(Need need) {
+    return need != null && need.kind() == Need.Kind.TASK ? threadOfTasks() : any;
+  }
+
+  WorkerThread threadOfTasks() {
+    return threads.get(ActorTurn.THREAD_OF_TASKS);
   }
 
   WaitLine listeners() {
@@ -208,6 +232,7 @@ final class PoolWorker {
     leaving = true;
     offers.clear();
     actors.clear();
+    internals.clear();
   }
 
   /** Its session has ended. Those who still take calls for it are told, and those who wait for its end. */
@@ -230,12 +255,12 @@ final class PoolWorker {
   }
 
   /** Tells it that nobody waits for the answer of a call that it runs. */
-  void abandon(long task) {
+  void abandon(PendingTask task) {
     if (abandoned.size() >= MOST_ABANDONED) { // it does not answer them
       abandoned.remove(abandoned.iterator().next());
     }
-    abandoned.add(task);
-    tell(any, new WorkerTask.CancelTask<>(task));
+    abandoned.add(task.id());
+    tell(threadFor(task.need()), new WorkerTask.CancelTask<>(task.id()));
   }
 
   /** Whether this is the answer of such a call; true only once. */

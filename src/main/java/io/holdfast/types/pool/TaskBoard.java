@@ -18,6 +18,8 @@ final class TaskBoard {
   private final Map<Long, PendingTask> taken = new HashMap<>();
   private int unanswered;
   private long bytes;
+  private int attempts; // of those, the attempts of actors' tasks
+  private long bytesOfAttempts;
 
   TaskBoard(int mostCalls, long mostBytes) {
     this.mostCalls = mostCalls;
@@ -44,20 +46,32 @@ final class TaskBoard {
 
   /** A call that is new. */
   void add(PendingTask task) {
-    unanswered++;
-    bytes += task.weight();
+    count(task, 1);
     queue(task);
   }
 
   /** Its caller has the answer, or does not wait for it any more. */
   void remove(PendingTask task) {
-    unanswered--;
-    bytes -= task.weight();
+    count(task, -1);
     if (task.isTaken()) {
       untake(task);
     } else if (!task.isOver()) {
       unqueue(task);
     }
+  }
+
+  private void count(PendingTask task, int more) {
+    unanswered += more;
+    bytes += more * task.weight();
+    if (task.isAttempt()) {
+      attempts += more;
+      bytesOfAttempts += more * task.weight();
+    }
+  }
+
+  /** Attempts may run for hours, so they get only half of the room. */
+  boolean hasRoomForAttempt() {
+    return !isHalf(attempts + 1) && bytesOfAttempts < mostBytes / 2;
   }
 
   /** Whether so many calls take half of the room. */
@@ -124,12 +138,13 @@ final class TaskBoard {
   /** The oldest call that this thread of the worker can run; null when there is none. */
   PendingTask next(PoolWorker worker, WorkerThread thread) {
     PendingTask oldest = thread.oldest();
-    if (thread.takers() != worker.takers()) {
+    if (thread.takers() != worker.takers() && thread != worker.threadOfTasks()) {
       return oldest;
     }
     for (Map.Entry<Need, TreeMap<Long, PendingTask>> each : waiting.entrySet()) {
       PendingTask first = each.getValue().firstEntry().getValue();
-      if ((oldest == null || first.id() < oldest.id()) && worker.mayTake(each.getKey())) {
+      if ((oldest == null || first.id() < oldest.id()) && worker.threadFor(each.getKey()) == thread
+          && worker.mayTake(each.getKey())) {
         oldest = first;
       }
     }
@@ -155,6 +170,7 @@ final class TaskBoard {
 
   private void untake(PendingTask task) {
     taken.remove(task.id());
+    task.limitedBy(null);
     task.worker().running(-1);
   }
 

@@ -39,7 +39,7 @@ public sealed interface WorkerTask<V> permits WorkerTask.CallFunction, WorkerTas
       Optional<Long> timeout) implements WorkerTask<V> {
   }
 
-  /** Run a method of an actor. Only workers that have called {@code offer_actor} get this. */
+  /** Run a method or a task of an actor. Only workers that have called {@code offer_actor} get this. */
   record CallActor<V>(long id, ActorTurn turn, List<V> args, Map<String, V> named) implements WorkerTask<V> {
   }
 

@@ -1,10 +1,15 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.model.JavaValues;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -108,6 +113,33 @@ final class Workforce {
     return all;
   }
 
+  /**
+   * A type as hosts store it, with the methods and tasks of all its versions. A method is internal if one says so.
+   *
+   * @param latest the rules of the latest offer
+   */
+  DictValue published(String type, Optional<ActorRules> latest) {
+    Set<String> internal = new TreeSet<>();
+    Map<String, Integer> tasks = new TreeMap<>();
+    byDigest.values().stream().map(worker -> worker.internals().get(type)).filter(Objects::nonNull).forEach(its -> {
+      internal.addAll(its.internal());
+      tasks.putAll(its.tasks());
+    });
+    latest.flatMap(ActorRules::tasks).ifPresent(tasks::putAll);
+    HostedClass all = actors().get(type);
+    Map<String, HostedClass.HostedMethod> methods = new TreeMap<>(all.methods());
+    methods.keySet().removeAll(internal);
+    Map<Value, Value> entry = new LinkedHashMap<>(
+        ((DictValue) JavaValues.toValue(new HostedClass(all.doc(), methods))).entries());
+    if (latest.isPresent() || !internal.isEmpty() || !tasks.isEmpty()) {
+      ActorRules rules = latest.orElse(ActorRules.UNKNOWN);
+      entry.put(Value.of(ActorRules.KEY), JavaValues.toValue(new ActorRules(rules.handlesRefusals(),
+          rules.timeLimitMs(), Optional.of(List.copyOf(internal)).filter(names -> !names.isEmpty()),
+          Optional.of(tasks).filter(names -> !names.isEmpty()))));
+    }
+    return DictValue.of(type, new DictValue(entry));
+  }
+
   /** A call has come: who is idle and can run it looks for work. The next call goes to another. */
   void wakeFor(PendingTask task) {
     if (task.need() == null) {
@@ -115,7 +147,8 @@ final class Workforce {
       return;
     }
     for (PoolWorker worker : byDigest.values()) {
-      if (!worker.takers().isEmpty() && worker.mayTake(task.need())) {
+      WorkerThread thread = worker.threadFor(task.need());
+      if (thread != null && !thread.takers().isEmpty() && worker.mayTake(task.need())) {
         byDigest.remove(worker.digest());
         byDigest.put(worker.digest(), worker);
         worker.lookForWork();
