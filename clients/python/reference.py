@@ -24,7 +24,7 @@ TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every 
 CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
-    "Actors": [holdfast.Actor, holdfast.Message, holdfast.ActorKit],
+    "Actors": [holdfast.Actor, holdfast.Message, holdfast.TaskAttempt, holdfast.ActorKit],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job],
@@ -52,6 +52,8 @@ The classes, methods and errors of the package `holdfast`. Start with [the guide
 | `Key` | the key of an actor: a text or a whole number |
 | `A`, `B` | classes of your actors |
 | `P` | a class of proxies |
+| `Task[W, R]` | a function that is marked `@holdfast.task`, with the parameters `W` and the result `R` |
+| `Then[R]` | a method of the actor, which may take an `R`; a `functools.partial` of one; or None |
 | `K`, `V` | the types of your keys and values |
 
 [The manager](#the-manager) · [Proxies](#proxies) · [Actors](#actors) · [What methods return](#what-methods-return) ·
@@ -193,7 +195,8 @@ def error(name: str) -> Sequence[str]:
 
 def blocks() -> Iterator[str]:
     exported = [getattr(holdfast, name)
-                for name in [*holdfast.__all__, "log_filter", "reads", "register_conversion", "returned"]]
+                for name in [*holdfast.__all__, "DoNotRetry", "internal", "log_filter", "reads",
+                             "register_conversion", "returned", "task"]]
     yield INTRODUCTION.rstrip()
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter

@@ -6,6 +6,7 @@ from .values import Reference
 
 Key = Union[str, int]
 defined: Dict[str, Any] = {}  # the latest class of each type of actors that this program has defined
+defined_tasks: Dict[str, Any] = {}  # likewise, by their names
 
 # A fixed list and no categories of Unicode, because those grow: a key has the same name in every client and version.
 _ESCAPED = re.compile(

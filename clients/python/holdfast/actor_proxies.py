@@ -3,7 +3,7 @@ import functools
 import os
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generic, Iterable, List, Optional, Tuple, TypeVar, overload
 
-from .actor_names import defined
+from .actor_names import defined, defined_tasks
 from .protocol import Settings
 
 if TYPE_CHECKING:
@@ -46,9 +46,11 @@ class OwnActors:
         self._by_process: "dict[int, InProgram]" = {}
 
     def missing(self) -> List[Any]:
-        """The classes of the program that no thread runs yet, neither here nor in the parent of a fork."""
+        """The classes of the program that no thread runs yet, neither here nor in the parent of a fork, or not with
+        all its tasks."""
+        running = [each for each in list(self._by_process.values()) if each.tasks == defined_tasks]
         return [kind for kind in list(defined.values())
-                if not any(each.classes.get(kind._type) is kind for each in list(self._by_process.values()))]
+                if not any(each.classes.get(kind._type) is kind for each in running)]
 
     def starter(self, settings: Settings, is_private: bool) -> Optional[Callable[[], None]]:
         """What has to run before a manager's actor can be called: the program's classes, if its host is private or that
