@@ -6,7 +6,7 @@ import unittest
 from typing import Any
 
 import holdfast
-from holdfast.actors import turns
+from holdfast.actors import tasks, turns
 from holdfast.actors.worker import ActorWorker
 
 TRACE = "0af7651916cd43dd8448eb211c80319c"
@@ -54,3 +54,5 @@ class ContextTest(unittest.TestCase):
             trace = {"traceparent": "00-%s-b7ad6b7169203331-01" % TRACE}
             self.assertEqual(TRACE[1:], self.in_a_worker(method, trace_id, trace=trace))
             self.assertEqual(("0", "0"), (trace_id(), self.in_a_worker(method, trace_id)))
+        with tasks.attempting(dict(type="probe", key="1", method="charge", task=dict(id="", number=1), trace=trace)):
+            self.assertEqual(TRACE[1:], trace_id())

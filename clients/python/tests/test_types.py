@@ -45,6 +45,34 @@ class Cart(holdfast.Actor, type="cart"):
 
 
 text: str = m.actor(Cart, "42").add(2)  # type: ignore[assignment]
+
+
+@holdfast.task(attempts=2)
+def weigh(sku: str) -> int:
+    return 1
+
+
+@holdfast.task
+async def label(sku: str) -> str:
+    return holdfast.TaskAttempt.current().id
+
+
+class Parcel(holdfast.Actor, type="parcel"):
+    def pack(self) -> None:
+        self.task(weigh, then=self.weighed, or_else=self.pack)("tea")
+        self.task(weigh, then=self.pack)(1)  # type: ignore[arg-type]
+        self.task(label, then=self.weighed)("tea")  # type: ignore[arg-type]
+        self.task(label, then=self.labelled)(sku="tea")
+        self.task(weigh, then=self.labelled)("tea")  # type: ignore[arg-type]
+        self.task(weigh, or_else=self.weighed)("tea")  # type: ignore[arg-type]
+        self.request(Cart, 1, then=self.weighed).add("two")  # type: ignore[arg-type]
+
+    @holdfast.internal
+    def weighed(self, grams: int) -> None:
+        print(grams + weigh("tea"))
+
+    async def labelled(self, text: str) -> None:
+        print(text + await label("tea"))
 '''
 AWAITED = '''
 import holdfast

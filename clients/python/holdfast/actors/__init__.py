@@ -6,15 +6,18 @@ import inspect
 import re
 import threading
 from datetime import datetime, timedelta, timezone
-from typing import Any, Callable, ClassVar, Dict, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union, overload
+from typing import (Any, Callable, ClassVar, Coroutine, Dict, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union,
+                    overload)
 
 from .._operations import ObjectOperations
 from ..actor_names import Key, actor_at, class_at, defined
 from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
-from .calls import Method, method_of, through_proxy
+from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
 from .context import log_filter as log_filter
+from .continuations import continuation
 from .sends import by_signature, call_of
+from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
 
 A = TypeVar("A", bound="Actor")
@@ -22,6 +25,9 @@ P = TypeVar("P", bound=Proxy)
 F = TypeVar("F", bound=Callable[..., Any])
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
+_YIELDING = ("request", "task", "cancel_task")  # classes from before these methods may have members with their names
+_LONGEST_NAME = 200
+Then = Union[Callable[[R], Any], Callable[[], Any], None]  # a method of the actor, which may take the outcome
 
 
 class Message(NamedTuple):
@@ -51,6 +57,9 @@ class Effects:
         self.messages: List[Tuple[Message, bool]] = []  # and whether the target is an actor
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
         self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
+        self.plans: List[Dict[str, Any]] = []  # its requests and tasks
+        self.cancelled_tasks: List[str] = []
+        self.unmade: set[str] = set()  # requests and tasks that it has named, but not yet called
         self._lock = threading.RLock()
 
     def __enter__(self) -> "Effects":
@@ -71,6 +80,18 @@ class Effects:
         with self:
             self.messages.append((self.sent(call, method), to_actor))
 
+    def plan(self, actor: "Actor", result: Any, then: Then[Any], or_else: Then[Any]) -> Dict[str, Any]:
+        """The continuations of a request or a task. @param result: its annotation"""
+        return {"then": continuation(actor, then, RESULT, result),
+                "or_else": continuation(actor, or_else, ERROR, Exception), "dropped": False}
+
+    def cancel_task(self, name: str) -> None:
+        with self:
+            if name in self.cancelled_tasks:  # each that has a name was noted there
+                self.plans = [each for each in self.plans if each.get("task", {}).get("name") != name]
+            else:
+                self.cancelled_tasks.append(name)
+
     def answer_to(self, question: Message, method: Optional[Method]) -> Any:
         def get() -> Any:
             with self:
@@ -85,6 +106,13 @@ class Effects:
 def reads(method: F) -> F:
     """Marks a method of an actor that changes nothing. Other actors may ask it, and so may users who only read."""
     method.__dict__["_holdfast_reads"] = True
+    return method
+
+
+def internal(method: F) -> F:
+    """Marks a method that only actors can call: by a message, a request, a reminder, or as a continuation. Clients get
+    Denied. A method that overrides it is internal, too."""
+    method.__dict__["_holdfast_internal"] = True
     return method
 
 
@@ -114,11 +142,16 @@ class Actor:
         if builtins.type(version) is not int or version < 1:
             raise TypeError("%s has version=%r; use a whole number from 1" % (cls.__name__, version))
         cls._type, cls._version, cls._factory, cls._methods = type, version, None, {}
+        for name in _YIELDING:  # also to a base class that comes after this one
+            members = [vars(base)[name] for base in cls.__mro__ if name in vars(base)]
+            if members[0] is vars(Actor)[name] and len(members) > 1:
+                setattr(cls, name, members[1])
         for name in dir(cls):
             member = inspect.getattr_static(cls, name, None)
             if name.startswith("_") or name in _HOOKS or name in vars(Actor) and member is vars(Actor)[name]:
                 continue
-            if name in vars(Actor) or inspect.isfunction(member) and hasattr(ObjectOperations, name):
+            if name in vars(Actor) and name not in _YIELDING or (
+                    inspect.isfunction(member) and hasattr(ObjectOperations, name)):
                 raise TypeError("%s cannot have '%s', because every actor has that; rename it" % (cls.__name__, name))
             if inspect.isfunction(member):
                 cls._methods[name] = member
@@ -150,9 +183,11 @@ class Actor:
         return _EPOCH + timedelta(milliseconds=self._running().now_ms)
 
     def delete(self) -> None:
-        """Removes the state and all reminders. Messages are still delivered."""
+        """Removes the state and all reminders. Messages, requests and tasks still run, but no continuation does."""
         with self._running() as effects:
             effects.deleted, effects.due, effects.reminders = True, {}, {}
+            for plan in effects.plans:
+                plan["dropped"] = True
             fill(self, {}, from_state)
             effects.blank = {name: Writer().write(getattr(self, name), hint)
                              for name, hint in attributes(type(self)).items()}
@@ -185,6 +220,68 @@ class Actor:
     def ask(self, target: Union[str, Type[Any]], key: Optional[Key] = None) -> Any:
         """Calls an operation that only reads, and waits at most 30 s for its result. An async method awaits it."""
         return Recorder(target, key, lambda call, method: self._running().answer_to(call, method))
+
+    @overload
+    def request(self, target: Type[A], key: Key, *, then: Then[Any] = None, or_else: Then[Exception] = None) -> A: ...
+
+    @overload
+    def request(self, target: Type[P], key: str, *, then: Then[Any] = None, or_else: Then[Exception] = None) -> P: ...
+
+    @overload
+    def request(self, target: str, key: Optional[Key] = None, *, then: Then[Any] = None,
+                or_else: Then[Exception] = None) -> Any: ...
+
+    def request(self, target: Union[str, Type[Any]], key: Optional[Key] = None, *, then: Then[Any] = None,
+                or_else: Then[Exception] = None) -> Any:
+        """Sends a message as send() does. Then one method of this actor is called, once: `then` with the result, or
+        `or_else` with the error. `self.request(Event, key, then=self.reserved).reserve(seats)`."""
+        def note(call: Message, method: Optional[Method]) -> None:
+            with self._running() as effects:
+                plan = effects.plan(self, Any if method is None else method.result, then, or_else)
+                effects.send(key is not None and not _is_proxy_class(target), call, method)
+                effects.unmade.discard("self.request(…).method(…)")
+                if then or or_else:
+                    effects.plans.append(dict(plan, message=len(effects.messages) - 1))
+        self._running().unmade.add("self.request(…).method(…)")
+        return Recorder(target, key, note)
+
+    @overload
+    def task(self, function: "Task[W, Coroutine[Any, Any, R]]", *, then: Then[R] = None,
+             or_else: Then[Exception] = None, name: Optional[str] = None) -> "Callable[W, None]": ...
+
+    @overload
+    def task(self, function: "Task[W, R]", *, then: Then[R] = None, or_else: Then[Exception] = None,
+             name: Optional[str] = None) -> "Callable[W, None]": ...
+
+    def task(self, function: "Task[Any, Any]", *, then: Then[Any] = None, or_else: Then[Exception] = None,
+             name: Optional[str] = None) -> Callable[..., None]:
+        """Runs a function that is marked `@holdfast.task` when this method is durable, at least once:
+        `self.task(charge, then=self.charged)(price)`. `then` gets its result, or `or_else` the error of its last
+        attempt. With a name, it cancels the earlier task of that name."""
+        if not isinstance(function, Task):
+            raise TypeError("%r is not a task; mark it @holdfast.task" % (function,))
+        if name is not None and not (isinstance(name, str) and 0 < len(name) <= _LONGEST_NAME):
+            raise ValueError("the name of a task is text of 1 to %d characters; change it" % _LONGEST_NAME)
+        method, written = function.method, "self.task(%s, …)(…)" % function.name
+
+        def note(*args: Any, **named: Any) -> None:
+            method.require_fit(args, named)
+            with self._running() as effects:
+                plan = effects.plan(self, method.result, then, or_else)
+                sent = copy.deepcopy(packed(*method.sent(args, named, as_user=True)))  # as data
+                if name is not None:
+                    effects.cancel_task(name)
+                effects.unmade.discard(written)
+                effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=sent,
+                                                          name=name)))
+        self._running().unmade.add(written)
+        return note
+
+    def cancel_task(self, name: str) -> None:
+        """Ends the task of this name, if there is one, and drops its outcome. It may have taken effect already."""
+        if not isinstance(name, str):
+            raise TypeError("the name of a task is text, not %r; pass what self.task() got as name=" % (name,))
+        self._running().cancel_task(name)
 
     def remind(self: A, name: str, when: Time) -> A:
         """Has a method of this actor called once: `self.remind("end", 60).abandon()`. Replaces the reminder of this

@@ -5,12 +5,15 @@ import pickle
 from types import CoroutineType
 from typing import Any, Callable, Dict, List, Optional, Sequence, Set, Tuple
 
-from ..errors import Failed
+from ..errors import Failed, error_of
 from ..values import encoded
 from .pickles import StandIn, hints_of, opened, own_error
 from .values import PLAIN, Convert, converts, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
+# A call has its arguments either by position or by name. Under these names, one by name has those by position, and
+# then the outcome of a request or a task.
+ARGS, RESULT, ERROR = "*args", "*result", "*error"
 
 
 class Mismatch(Exception):
@@ -18,21 +21,20 @@ class Mismatch(Exception):
 
 
 class Method:
-    """Converts by the annotations of one method."""
+    """Converts by the annotations of one method, or of the function of a task."""
 
-    def __init__(self, kind: Any, name: str) -> None:
-        function = kind._methods[name]
-        self.kind, self.name = kind, "%s.%s" % (kind.__name__, name)
+    def __init__(self, function: Callable[..., Any], name: str, has_self: bool = True) -> None:
+        self.name, self._self = name, (None,) * has_self
         self.signature = inspect.signature(function)
         self._outermost = inspect.signature(function, follow_wrapped=False)  # a decorator may add arguments
         self._counts: Set[int] = set()  # of arguments by position that are known to fit
         hints = hints_of(function)
-        self._result = hints.pop("return", Any)
+        self.result = hints.pop("return", Any)
         self._converts = any(map(converts, hints.values()))
         self._by_position: List[Any] = []
         self._by_name: Dict[str, Any] = {}
         self._more = self._more_named = Any
-        for each in list(self.signature.parameters.values())[1:]:
+        for each in list(self.signature.parameters.values())[has_self:]:
             hint = hints.get(each.name, Any)
             if each.kind is each.VAR_POSITIONAL:
                 self._more = hint
@@ -42,6 +44,15 @@ class Method:
                 self._by_position.append(hint)
             if each.kind in (each.POSITIONAL_OR_KEYWORD, each.KEYWORD_ONLY):
                 self._by_name[each.name] = hint
+
+    def require_fit(self, args: Sequence[Any], named: Dict[str, Any]) -> None:
+        """@raises TypeError: as a call with these arguments would"""
+        self._outermost.bind(*self._self, *args, **named)
+
+    def hint_at(self, position: int) -> Any:
+        """Any if a decorator may pass other arguments than it gets."""
+        is_known = self._outermost.parameters.keys() == self.signature.parameters.keys()
+        return (self._by_position[position:] or [self._more])[0] if is_known else Any
 
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
@@ -54,8 +65,10 @@ class Method:
     def received(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments as the method takes them. @raises Mismatch: only here"""
         try:
+            if ARGS in named:
+                args, named = _unpacked(dict(named))
             if named or len(args) not in self._counts:
-                self._outermost.bind(None, *args, **named)
+                self.require_fit(args, named)
                 if not named and len(args) <= len(self._by_position):
                     self._counts.add(len(args))
             if self._converts:
@@ -71,14 +84,14 @@ class Method:
 
     def result_sent(self, result: Any, data_only: bool) -> Any:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
-        if type(result) in PLAIN or not data_only and not converts(self._result):
+        if type(result) in PLAIN or not data_only and not converts(self.result):
             return result
-        return to_call(result, self._result, not data_only and _can_be_pickled(result))
+        return to_call(result, self.result, not data_only and _can_be_pickled(result))
 
     def result_of(self, data: Any) -> Any:
         """The call has taken effect. So a result that does not fit this version of the class stays data."""
         try:
-            return from_call(data, self._result)
+            return from_call(data, self.result)
         except Exception:
             return data
 
@@ -90,12 +103,34 @@ class Method:
 
 @functools.lru_cache(maxsize=None)
 def _method(kind: Any, name: str) -> Method:
-    return Method(kind, name)
+    return Method(kind._methods[name], "%s.%s" % (kind.__name__, name))
 
 
 def method_of(kind: Any, name: str) -> Optional[Method]:
     """None if there is no class, or it has no such method."""
     return _method(kind, name) if kind is not None and name in kind._methods else None
+
+
+def packed(args: Sequence[Any], named: Dict[str, Any]) -> Any:
+    """In one value, for a method or task in Python."""
+    return {**named, ARGS: list(args)} if args and named else dict(named) or list(args)
+
+
+def _unpacked(named: Dict[str, Any]) -> Arguments:
+    args = list(named.pop(ARGS))
+    if RESULT in named:
+        args.append(named.pop(RESULT))
+    elif ERROR in named:
+        args.append(error_in(named.pop(ERROR)))
+    return args, named
+
+
+def error_in(reply: Dict[str, Any]) -> BaseException:
+    """The exception for what another object has answered."""
+    error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
+    vars(error).update({name: each for name, each in (reply.get("attributes") or {}).items()
+                        if not hasattr(error, name)})
+    return error
 
 
 def _can_be_pickled(value: Any) -> bool:

@@ -14,7 +14,7 @@ _running: "contextvars.ContextVar[Optional[Tuple[Any, str, str]]]" = contextvars
 
 def log_filter(record: logging.LogRecord) -> bool:
     """For `handler.addFilter`. Gives each record `holdfast_object` and `holdfast_operation`, such as `cart/42` and
-    `add`. They are empty outside the methods of actors."""
+    `add`. They are empty outside the methods and tasks of actors."""
     running = _running.get()
     record.holdfast_object = actor_at(*running[:2]).name if running else ""
     record.holdfast_operation = running[2] if running else ""

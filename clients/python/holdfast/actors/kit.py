@@ -1,27 +1,28 @@
 """Tests actors without a host."""
-import asyncio
-import contextvars
 import copy
 import json
-import traceback
 from collections import Counter, deque
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, is_dataclass, replace
+from dataclasses import is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from time import monotonic
-from typing import Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Set, Tuple, Type, TypeVar, cast
+from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Set, Tuple, Type, TypeVar, Union,
+                    cast, overload)
 from urllib.parse import unquote
-from uuid import UUID
+from uuid import NAMESPACE_OID, UUID, uuid3
 
 from .._operations import ObjectOperations
 from ..actor_names import Key, actor_at
-from ..errors import BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable
+from ..errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
+                      Unknown)
 from ..times import Span, in_ms
 from ..values import encoded
 from . import Actor, Effects, Message, Recorder, split
 from . import turns as actor_turns
 from .calls import Method, Mismatch
+from .kit_tasks import KitTasks, awaited
+from .letters import Letter
+from .tasks import Task
 from .values import COLLECTIONS, PLAIN
 
 A = TypeVar("A", bound=Actor)
@@ -29,41 +30,21 @@ B = TypeVar("B", bound=Actor)
 START_MS = 1_767_225_600_000  # the beginning of 2026
 MOST_STEPS = 100_000
 # The limits of a host.
-MOST_BYTES = 1 << 20
+MOST_BYTES, MOST_RESULT_BYTES, MOST_BOUND_BYTES = 1 << 20, 1_000_000, 32 << 10
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
 LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
 PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
 
 
-@dataclass(eq=False)
-class _Letter:
-    """A message or a reminder of `actor`, with what has become of it so far."""
-
-    actor: str
-    message: Message
-    to_actor: bool = True  # then it waits for a class that can read its arguments
-    reminder: Optional[str] = None
-    repeats: bool = False
-    waits: bool = True
-    since_ms: int = 0
-    times: int = 0
-    error: Optional[Exception] = None
-    about: Optional["_Letter"] = None  # the one that has failed, if this calls refused()
-
-    @property
-    def stack(self) -> str:
-        error = self.error
-        return "" if error is None else "".join(traceback.format_exception(type(error), error, error.__traceback__))
-
-
 class ActorKit(Generic[A]):
     """Runs actors without a host. When a call returns, its messages are delivered. Time passes when the test says so.
 
-    `sent` has all messages so far. `failures` has the errors that no refused() has handled."""
+    `sent` has all messages and requests so far. `failures` has the errors that no refused() has handled."""
 
     def __init__(self, kind: Type[A], key: Key, *others: Type[Actor]) -> None:
         """
         @param others: classes of the actors that this one calls. Objects that the kit does not have take every message
+        that is no request
         """
         self.sent: List[Message] = []
         self.failures: List[Exception] = []
@@ -73,12 +54,16 @@ class ActorKit(Generic[A]):
         self._states: Dict[str, Tuple[int, Dict[str, Any]]] = {}
         self._reminders: Dict[str, Dict[str, Dict[str, Any]]] = {}
         self._stubs: Dict[str, Callable[[Message], Any]] = {}
-        self._outbox: Deque[_Letter] = deque()
+        self._outbox: Deque[Letter] = deque()
         self._unsent: "Counter[str]" = Counter()  # by sender
         self._to_itself: "Counter[str]" = Counter()  # of those
         self._full: Set[str] = set()  # actors whose outboxes have lacked room
-        self._failed: Dict[str, List[_Letter]] = {}
+        self._failed: Dict[str, List[Letter]] = {}
         self._running: List[str] = []
+        self._tasks = KitTasks(self._deliver)
+        self._tasks_made = 0
+        self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
+        self._delivers = False
         self.restart(kind, *others)
 
     @property
@@ -101,54 +86,79 @@ class ActorKit(Generic[A]):
         """Whether the actor under test has neither a stored state nor a reminder."""
         return self._name not in self._states and not self._reminders.get(self._name)
 
-    def stub(self, name: str, answer: Callable[[Message], Any]) -> None:
-        """Plays the object of this name: the function answers questions, and refuses a message by raising."""
-        self._stubs[name] = answer
+    @overload
+    def stub(self, name: str, answer: Callable[[Message], Any]) -> None: ...
+
+    @overload
+    def stub(self, name: "Task[Any, Any]", answer: Callable[..., Any]) -> None: ...
+
+    def stub(self, name: "Union[str, Task[Any, Any]]", answer: Callable[..., Any]) -> None:
+        """Plays the object of this name: the function gets each Message, answers it, and refuses it by raising. Or it
+        plays a task, which waits until it has a stub: then it gets the arguments. If it returns a
+        `concurrent.futures.Future`, the attempt runs until the test completes that, or its time is over."""
+        if isinstance(name, Task):
+            self._tasks.stubs[name.name] = name, answer
+            self._deliver()
+        elif isinstance(name, str):
+            self._stubs[name] = answer
+        else:
+            raise TypeError("%r is neither the name of an object nor a task; mark it @holdfast.task" % (name,))
 
     @property
     def failed(self) -> List[Any]:
-        """What `holdfast failed` would list: the messages and reminders that have failed, and then those that wait.
-        Each has `actor`, `message`, `reminder` (its name or None), `waits`, `times`, `error` and `stack`."""
+        """What `holdfast failed` would list: the messages, tasks and reminders that have failed, and then those that
+        wait. Each has `actor`, `message`, `reminder` (its name or None), `waits`, `times`, `error` and `stack`."""
         due = (each.get("letter") for own in self._reminders.values() for each in own.values())
-        return [*(each for own in self._failed.values() for each in own), *self._outbox, *filter(None, due)]
+        return [*(each for own in self._failed.values() for each in own), *self._outbox, *self._tasks.open,
+                *filter(None, due)]
 
     def retry(self, failed: Any) -> "ActorKit[A]":
         """Sends one of `failed` again, or tries it now if it waits."""
         if not failed.waits:
             self.discard(failed)
-            self._post(_Letter(failed.actor, failed.message, failed.to_actor))
+            self._post(Letter(failed.actor, failed.message, failed.to_actor, plan=failed.plan))
+        elif failed in self._tasks.open:
+            self._tasks.open[failed] = self._now_ms
         elif failed.reminder is not None:
             self._reminders[failed.actor][failed.reminder].pop("next_ms", None)
         return self.advance(0)
 
     def discard(self, failed: Any) -> "ActorKit[A]":
-        """Removes one of `failed`."""
+        """Removes one of `failed`. A request or task that waits goes to its `or_else`, with Unknown."""
         if not failed.waits:
             self._failed[failed.actor].remove(failed)
+            self._planned.get(failed.actor, {}).pop(failed, None)
         elif failed.reminder is not None:
             self._end_turn(failed.actor, failed.reminder)
         else:
-            self._outbox.remove(failed)
+            (self._tasks if failed.planned("task") else self._outbox).remove(failed)
             self._count(failed, -1)
+            self._continue(failed, "or_else", _reply(Unknown(
+                "an operator has discarded %s.%s, which may have taken effect" % failed.message[:2])))
             self._deliver()
         return self
 
     def restart(self, *classes: Type[Actor]) -> "ActorKit[A]":
-        """Goes on with the stored states, and with these versions of their classes."""
+        """Goes on with the stored states, and with these versions of their classes. Tasks that run begin again."""
         for kind in classes:
             actor_turns.described(kind)
             self._classes[kind._type] = kind
+        self._tasks.restart()
         self._deliver()
         return self
 
     def advance(self, time: Span) -> "ActorKit[A]":
-        """Lets time pass. Reminders come in their order. What was Unavailable is tried again."""
+        """Lets time pass. Reminders and attempts of tasks come in their order. What was Unavailable is tried again."""
         end_ms = self._now_ms + in_ms(time)
         waiting = set()
         for _ in range(MOST_STEPS):
             self._deliver()
             due = [(at_ms, actor, name) for actor, own in self._reminders.items() for name, each in own.items()
                    if (at_ms := each.get("next_ms", each["at_ms"])) <= end_ms and (actor, name) not in waiting]
+            of_tasks = min(self._tasks.next_ms(self._now_ms), default=end_ms + 1)
+            if of_tasks <= min(due, default=(end_ms,))[0]:
+                self._now_ms = of_tasks
+                continue
             if not due:
                 self._now_ms = end_ms
                 if any(isinstance(each.error, NoSuchObject) and not self._may_wait(each) for each in self._outbox):
@@ -158,7 +168,7 @@ class ActorKit(Generic[A]):
             self._now_ms = max(self._now_ms, at_ms)
             if not self._remind(actor, name):
                 waiting.add((actor, name))
-        raise RuntimeError("more than %d reminders have come; let less time pass" % MOST_STEPS)
+        raise RuntimeError("more than %d reminders and attempts have come; let less time pass" % MOST_STEPS)
 
     def _end_turn(self, actor: str, name: str) -> Dict[str, Any]:
         """A reminder that repeats goes on. @return the reminder as it was"""
@@ -174,7 +184,7 @@ class ActorKit(Generic[A]):
         own = self._reminders[actor]
         due = self._end_turn(actor, name)
         failures, every_ms = due.get("failures", 0), due["every_ms"]
-        letter = _Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
+        letter = Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
         if self._try(letter):
             return True
         if isinstance(letter.error, Unavailable):
@@ -192,22 +202,45 @@ class ActorKit(Generic[A]):
         self._deliver()
         return result if method is None else method.result_of(result)
 
-    def _post(self, letter: _Letter) -> None:
+    def _post(self, letter: Letter) -> None:
         letter.since_ms = self._now_ms
-        self._outbox.append(letter)
+        if letter.planned("task"):
+            self._tasks.open[letter] = self._now_ms
+        else:
+            self._outbox.append(letter)
+        if letter.plan is not None:
+            self._planned.setdefault(letter.actor, {})[letter] = None
         self._count(letter, 1)
 
-    def _count(self, letter: _Letter, more: int) -> None:
+    def _count(self, letter: Letter, more: int) -> None:
         self._unsent[letter.actor] += more
         if letter.message.object == letter.actor:
             self._to_itself[letter.actor] += more
 
-    def _may_wait(self, letter: _Letter) -> bool:
+    def _may_wait(self, letter: Letter) -> bool:
         """For its target to be created."""
-        return not self._handles_refusals(letter.actor) and self._now_ms - letter.since_ms < LONGEST_WAIT_MS
+        return not self._is_handled(letter) and self._now_ms - letter.since_ms < LONGEST_WAIT_MS
 
     def _deliver(self) -> None:
-        waiting: Dict[Tuple[str, str], List[_Letter]] = {}
+        """Messages and tasks, until none can go on. A stub or a method may lead here again, by completing a Future."""
+        if self._delivers or self._running:
+            return
+        self._delivers = True
+        try:
+            for _ in range(MOST_STEPS):
+                self._deliver_messages()
+                ended = self._tasks.run(self._now_ms) or self._tasks.run(self._now_ms)  # one may complete another
+                if not ended:
+                    return
+                for letter, result in ended:
+                    self._count(letter, -1)
+                    self._end(letter, result)
+            raise RuntimeError("one call has led to more than %d tasks; look for a cycle" % MOST_STEPS)
+        finally:
+            self._delivers = False
+
+    def _deliver_messages(self) -> None:
+        waiting: Dict[Tuple[str, str], List[Letter]] = {}
         has_made_room = False
         for _ in range(MOST_STEPS):
             if not self._outbox:
@@ -218,9 +251,11 @@ class ActorKit(Generic[A]):
                 continue
             letter = self._outbox.popleft()
             lane = letter.actor, letter.message.object
-            is_known = lane[1] in self._stubs or self._class_of(lane[1]) is not None
-            is_taken = lane not in waiting and (not is_known or self._try(letter))
-            is_missing = isinstance(letter.error, NoSuchObject) and lane[1] in self._stubs
+            is_actor = self._class_of(lane[1]) is not None
+            is_tried = is_actor or lane[1] in self._stubs or letter.plan is not None
+            is_dropped = letter.planned("dropped") and letter.planned("is_outcome")
+            is_taken = lane not in waiting and (not is_tried or is_dropped or self._try(letter))
+            is_missing = isinstance(letter.error, NoSuchObject) and not is_actor
             if not is_taken and (lane in waiting or isinstance(letter.error, Unavailable)
                                  or is_missing and self._may_wait(letter)):
                 waiting.setdefault(lane, []).append(letter)
@@ -228,27 +263,48 @@ class ActorKit(Generic[A]):
             self._count(letter, -1)
             has_made_room = has_made_room or letter.actor in self._full
             self._full.discard(letter.actor)
-            if not is_taken:
-                self._refuse(letter)
+            letter.error = None if is_taken else letter.error
+            self._end(letter, letter.result)
         raise RuntimeError("one call has led to more than %d messages; look for a cycle" % MOST_STEPS)
 
-    def _try(self, letter: _Letter) -> bool:
+    def _try(self, letter: Letter) -> bool:
         try:
-            self._run(letter.message, letter)
+            letter.result = self._run(letter.message, letter)
             return True
         except Exception as error:
             letter.error = error
             return False
 
+    def _end(self, letter: Letter, result: Any) -> None:
+        """A message or a task is over. It has failed if it has an error."""
+        letter.error = letter.error or _refusal_of(result, letter, "has run, but")
+        if letter.error is None:
+            self._continue(letter, "then", result)
+        elif letter.planned("or_else"):
+            self._continue(letter, "or_else", _reply(letter.error))
+        else:
+            self._planned.get(letter.actor, {}).pop(letter, None)
+            self._refuse(letter)
+
+    def _continue(self, letter: Letter, which: str, outcome: Any) -> None:
+        self._planned.get(letter.actor, {}).pop(letter, None)
+        if letter.planned(which) and not letter.planned("dropped"):
+            self._post(Letter(letter.actor, letter.continued(letter.planned(which), copy.deepcopy(outcome)),
+                              plan={"is_outcome": True, "name": letter.planned("name")}))
+
+    def _is_handled(self, letter: Letter) -> bool:
+        """Whether its actor hears of its error."""
+        return bool(letter.planned("or_else")) or self._handles_refusals(letter.actor)
+
     def _handles_refusals(self, actor: str) -> bool:
         return actor_turns.handles_refusals(self._classes[actor.partition("/")[0]])
 
-    def _refuse(self, letter: _Letter) -> None:
+    def _refuse(self, letter: Letter) -> None:
         """Tells its actor, or keeps it as failed."""
         error = cast(Exception, letter.error)
         if letter.about is None and self._handles_refusals(letter.actor):
             notice = Message(letter.actor, actor_turns.REFUSED, [*letter.message, _reply(error)])
-            return self._post(_Letter(letter.actor, notice, about=letter))
+            return self._post(Letter(letter.actor, notice, about=letter))
         self.failures.append(error if letter.about else cast(Exception, actor_turns.error_in(_reply(error))))
         failed, own = letter.about or letter, self._failed.setdefault(letter.actor, [])
         for earlier in own if failed.repeats else ():
@@ -256,6 +312,8 @@ class ActorKit(Generic[A]):
                 earlier.times, earlier.error = earlier.times + 1, failed.error
                 return
         own.append(replace(failed, waits=False, times=1))
+        if failed.plan is not None:
+            self._planned[letter.actor][own[-1]] = None
 
     def _class_of(self, name: str) -> Optional[Type[Actor]]:
         return self._classes.get(name.partition("/")[0]) if "/" in name and name not in self._stubs else None
@@ -273,13 +331,16 @@ class ActorKit(Generic[A]):
         except Exception as error:
             raise actor_turns.error_in(_reply(error)) from error
 
-    def _run(self, call: Message, letter: Optional[_Letter] = None) -> Any:
+    def _run(self, call: Message, letter: Optional[Letter] = None) -> Any:
         """@param letter: None for a call of the test, or a question"""
         name, kind = call.object, self._class_of(call.object)
         if name in self._stubs:
             return self._stubs[name](call)
         if kind is None:
             raise NoSuchObject("the kit has no '%s'; give it the class, or use stub()" % name)
+        if letter is None and actor_turns.is_internal(kind, call.op):
+            raise Denied("%s.%s is internal: only the messages, requests and reminders of actors can call it; call "
+                         "another operation" % call[:2])
         version, state = copy.deepcopy(self._states.get(name, (0, {})))
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
@@ -289,7 +350,7 @@ class ActorKit(Generic[A]):
         try:
             outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
         except Mismatch as mismatch:
-            waits = letter and letter.to_actor and not self._handles_refusals(letter.actor)
+            waits = letter and letter.to_actor and not self._is_handled(letter)
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None
         except actor_turns.Unfit as unfit:
             raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit
@@ -300,6 +361,8 @@ class ActorKit(Generic[A]):
                           "faster, or raise the limit" % (name, call.op, kind._holdfast_limit_ms))
         encoded((outcome.result,))
         result = copy.deepcopy(outcome.result)
+        if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
+            raise refusal
         if outcome.effects is not None:
             if actor_turns.only_reads(kind._methods.get(call.op)):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
@@ -318,11 +381,19 @@ class ActorKit(Generic[A]):
         """Refuses what a host would."""
         reminders = effects["reminders"]
         kept = {*self._reminders.get(name, ()), *(each["name"] for each in reminders)} - set(effects["cancelled"])
-        if len(messages) > MOST_MESSAGES or len(kept) > MOST_REMINDERS:
-            raise TooLarge("%s may send %d messages in one call, and have %d reminders; send or set fewer"
+        tasks = _tasks_in(effects)
+        bound = [each[which]["args"] for each in effects.get("plans", ()) for which in ("then", "or_else")
+                 if each[which]]
+        encoded((tasks, bound))
+        if any(_least_bytes(each) > MOST_BOUND_BYTES for each in bound):
+            raise TooLarge("the further arguments for a continuation of %s have more than %d bytes, the limit; keep "
+                           "them in the state" % (name, MOST_BOUND_BYTES))
+        if len(messages) + len(tasks) > MOST_MESSAGES or len(kept) > MOST_REMINDERS:
+            raise TooLarge("%s may send %d messages and tasks in one call, and have %d reminders; send or set fewer"
                            % (name, MOST_MESSAGES, MOST_REMINDERS))
         for what, data in (("state", effects["state"]), *(("message", each.args) for each in messages),
-                           *(("reminder", each["args"]) for each in reminders)):
+                           *(("reminder", each["args"]) for each in reminders),
+                           *(("task", each["args"]) for each in tasks)):
             if _least_bytes(data) > MOST_BYTES:
                 raise TooLarge("a %s of %s has more than 1 MiB as JSON, the limit; keep less in it" % (what, name))
         if any(not 0 < len(each["name"]) <= LONGEST_REMINDER_NAME or each["at_ms"] > LATEST_MS for each in reminders):
@@ -331,17 +402,18 @@ class ActorKit(Generic[A]):
         if any(not each.object or each.op == "drop" for each in messages):
             raise BadArguments("an actor cannot send drop, or call the host; send other calls of objects")
 
-    def _require_room(self, name: str, outcome: actor_turns.Outcome, letter: Optional[_Letter]) -> None:
+    def _require_room(self, name: str, outcome: actor_turns.Outcome, letter: Optional[Letter]) -> None:
         """In the outbox, and among the failed messages. A message may fill the outbox twice, a refusal three times."""
         known = {*self._reminders.get(name, ()), letter and letter.reminder}
         adds = any(each["name"] not in known for each in (outcome.effects or {})["reminders"])
-        if len(self._failed.get(name, ())) >= MOST_MESSAGES and (outcome.messages or adds):
+        more = len(outcome.messages) + len(_tasks_in(outcome.effects or {}))
+        if len(self._failed.get(name, ())) >= MOST_MESSAGES and (more or adds):
             raise TooLarge("%s keeps %d failed messages, so it cannot send or add a reminder; retry or discard them"
                            % (name, MOST_MESSAGES))
         outboxes = 1 if letter is None or letter.reminder else 3 if letter.about else 2
-        if outcome.messages and self._unsent[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
+        if more and self._unsent[name] + more > outboxes * MOST_MESSAGES:
             is_own = outboxes > 1 and letter and letter.actor == name
-            if is_own and self._to_itself[name] + len(outcome.messages) > outboxes * MOST_MESSAGES:
+            if is_own and self._to_itself[name] + more > outboxes * MOST_MESSAGES:
                 raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
                                "Keep the backlog in a queue, and send fewer messages at a time" % name)
             self._full.add(name)
@@ -357,8 +429,39 @@ class ActorKit(Generic[A]):
             del own[cancelled]
         own.update((each["name"], each) for each in effects["reminders"])
         self.sent.extend(messages)
-        for message, to_actor in zip(messages, effects["to_actors"]):
-            self._post(_Letter(name, message, to_actor))
+        if effects["deleted"] or effects.get("cancelled_tasks"):
+            self._drop(name, effects["deleted"], set(effects.get("cancelled_tasks", ())))
+        requests = {each.get("message"): each for each in effects.get("plans", ())}
+        for at, (message, to_actor) in enumerate(zip(messages, effects["to_actors"])):
+            self._post(Letter(name, message, to_actor, plan=requests.get(at)))
+        for plan in effects.get("plans", ()):
+            if task := plan.get("task"):
+                self._tasks_made += 1
+                plan = dict(plan, id=str(uuid3(NAMESPACE_OID, "%s#%d" % (name, self._tasks_made))),
+                            name=None if plan["dropped"] else task["name"])
+                self._post(Letter(name, Message("%s.%s" % (name.partition("/")[0], task["function"]), "run",
+                                                task["args"]), False, plan=plan))
+
+    def _drop(self, actor: str, is_deleted: bool, names: Set[str]) -> None:
+        """No continuation of these runs. A task ends if it is cancelled by its name."""
+        own = self._planned.get(actor, {})
+        for letter in [each for each in own if is_deleted or each.planned("name") in names]:
+            if letter in self._tasks.open and letter.planned("name") in names:
+                self._tasks.remove(letter)
+                self._count(letter, -1)
+            letter.plan = dict(letter.plan or {}, dropped=True, name=None)
+            del own[letter]
+
+
+def _tasks_in(effects: Dict[str, Any]) -> List[Dict[str, Any]]:
+    return [each["task"] for each in effects.get("plans", ()) if "task" in each]
+
+
+def _refusal_of(result: Any, letter: Letter, what_happened: str) -> Optional[Exception]:
+    """Why the result cannot go to its continuation; None if it can."""
+    return None if not letter.wants_result() or _least_bytes(result) <= MOST_RESULT_BYTES else TooLarge(
+        "%s.%s %s its result has more than %d bytes, the limit for a continuation; keep large data elsewhere, and "
+        "return its key" % (*letter.message[:2], what_happened, MOST_RESULT_BYTES))
 
 
 def _checked(call: Message, method: Optional[Method]) -> Message:
@@ -395,10 +498,8 @@ def _least_bytes(data: Any) -> int:
 
 
 def _finish(method: Coroutine[Any, Any, Any], effects: Effects) -> Any:
-    """On another thread, because the test may have an event loop of its own."""
-    async def awaited(get: Callable[[], Any]) -> Any:
+    async def at_once(get: Callable[[], Any]) -> Any:
         return get()
 
-    effects.wait = awaited
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(contextvars.copy_context().run, asyncio.run, method).result()
+    effects.wait = at_once
+    return awaited(method)

@@ -3,9 +3,11 @@ import binascii
 import functools
 import io
 import pickle
+from multiprocessing import AuthenticationError
 from typing import Any, Dict, Protocol, Sequence, Tuple
 
 from .. import workers
+from ..errors import BY_CODE, Denied
 from ..protocol import Settings, prefix_of
 from ..proxy import pinned, proxy_of
 from ..sync import Connection
@@ -14,6 +16,8 @@ from .pickles import WithAttributes, opened
 
 worker: Any = workers  # which has no types
 LEASE_S = 5.0  # for so long, the calls of a killed worker wait before another one gets them
+# The host has understood the request and said no, or it could not be written. Another attempt would not help.
+REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
 
 
 class Link(Protocol):
@@ -33,6 +37,16 @@ class Link(Protocol):
 
     def close(self) -> None:
         """Ends the session. The host gives its tasks to others."""
+
+
+def described_error(link: Link, error: BaseException, keeps_code: bool = True) -> Dict[str, Any]:
+    """As the pool takes it. @param keeps_code: whether one of Holdfast's errors stays that"""
+    if type(error) in BY_CODE.values() and keeps_code:
+        return {"type": "holdfast." + type(error).__name__, "message": str(error)}
+    described = link.error(error)
+    if all(type(each) in worker.PLAIN for each in error.args):
+        described["arguments"] = list(error.args)
+    return described
 
 
 class _Reader(pickle.Unpickler):

@@ -2,14 +2,15 @@
 import inspect
 import marshal
 import weakref
-from typing import Any, Callable, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Set, Type
+from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type
 
 from ..actor_names import actor_at, class_at
-from ..errors import TooLarge, error_of
+from ..errors import TooLarge
 from . import Actor, Effects, Message, Take, split
-from .calls import Method, Mismatch, method_of
+from .calls import Method, Mismatch, error_in as error_in, method_of
 from .context import entered
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
+from .tasks import Task
 from .values import Writer, attributes, cached, fill, from_state
 
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
@@ -29,13 +30,16 @@ class Outcome(NamedTuple):
     messages: List[Message]
 
 
-def described(kind: Type[Actor]) -> Dict[str, Any]:
+def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[str, Any]:
     """The class as a host takes it. @raises TypeError: if it has no type, or its defaults cannot be stored"""
     actor_at(kind, "")
     _initial(kind)
-    methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()}
+    methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()
+               if not is_internal(kind, name)}
     return {"doc": _summary(kind), "methods": methods,
-            "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms}}
+            "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms,
+                      "internal": [name for name in kind._methods if name not in methods],
+                      "tasks": {each.name: each.at_once for each in tasks}}}
 
 
 def handles_refusals(kind: Type[Actor]) -> bool:
@@ -46,12 +50,8 @@ def only_reads(method: Any) -> bool:
     return hasattr(method, "_holdfast_reads")
 
 
-def error_in(reply: Dict[str, Any]) -> BaseException:
-    """The exception for what another object has answered."""
-    error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
-    vars(error).update({name: each for name, each in (reply.get("attributes") or {}).items()
-                        if not hasattr(error, name)})
-    return error
+def is_internal(kind: Type[Actor], name: str) -> bool:
+    return name in kind._methods and any(hasattr(vars(base).get(name), "_holdfast_internal") for base in kind.__mro__)
 
 
 def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:
@@ -108,16 +108,21 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if effects.unset:
         shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
                     "it as self.remind(name, when).method()" % (name, min(effects.unset)))
+    if effects.unmade:
+        shared.warn(name + "(…)", "%s() has begun a request or a task, but made no call of it, so nothing runs. Write "
+                    "it as %s" % (name, min(effects.unmade)))
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
     state = _changed(kind, values, effects.blank if effects.deleted else before)
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
-    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages):
+    planned = {"plans": effects.plans, "cancelled_tasks": effects.cancelled_tasks} if (
+        effects.plans or effects.cancelled_tasks) else {}
+    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or planned):
         return Outcome(result, None, [])
     return Outcome(result, {"deleted": effects.deleted, "version": kind._version, "state": state,
                             "reminders": list(effects.reminders.values()), "cancelled": cancelled,
-                            "to_actors": [to_actor for _, to_actor in effects.messages]},
+                            "to_actors": [to_actor for _, to_actor in effects.messages], **planned},
                    [message for message, _ in effects.messages])
 
 

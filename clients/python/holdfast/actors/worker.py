@@ -3,16 +3,14 @@ import asyncio
 import contextlib
 import functools
 import os
-import pickle
 import secrets
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor
-from multiprocessing import AuthenticationError
 from multiprocessing.managers import RemoteError
 from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
 
-from ..actor_names import defined
-from ..errors import BY_CODE, Denied, NoSuchObject, Unavailable
+from ..actor_names import defined, defined_tasks
+from ..errors import Denied, NoSuchObject, Unavailable
 from ..outages import tell
 from ..processes import forget, stop_at_exit
 from ..protocol import Settings, addresses_of
@@ -20,8 +18,9 @@ from ..proxy import classes as proxy_classes
 from . import Actor, Effects, Message
 from . import turns as actor_turns
 from .calls import Mismatch
-from .links import BridgeLink, Link, ListenerLink, worker
+from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
 from .sends import by_type
+from .task_runner import TaskRunner
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
 MOST_SHARES = 8  # with more types, they share the threads of so many
@@ -29,8 +28,7 @@ MOST_ASKING = 2_000  # each has a thread and a connection
 MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
-# The host has understood the request and said no, or it could not be written. Another attempt would not help.
-_REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
+TASK_GRACE_S = 5.0  # for so long, a worker that ends waits for its tasks
 
 
 class _Stay:
@@ -49,7 +47,9 @@ class ActorWorker:
         """@param connect: takes the classes"""
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
-        self._offers = {name: actor_turns.described(kind) for name, kind in self._classes.items()}
+        self.tasks = dict(defined_tasks)
+        self._runner = TaskRunner(name, self.tasks, self._link)
+        self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
         self._links: Set[Link] = set()
@@ -73,9 +73,14 @@ class ActorWorker:
         with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
             link.call("leave", self._stay.id, wait_ms)
 
-    def leave(self) -> None:
-        """Finishes the calls that run, and closes."""
+    def leave(self, finishes_tasks: bool = False) -> None:
+        """Finishes the calls that run, and closes. Tasks may take hours, so by default other workers get them."""
+        limit = threading.Timer(TASK_GRACE_S, self._runner.give_back)
+        limit.daemon = True
+        if self.tasks and not finishes_tasks:
+            limit.start()
         self.retire(None)
+        limit.cancel()
         self.close()
 
     def close(self) -> None:
@@ -86,6 +91,7 @@ class ActorWorker:
         self._stay.over.set()
         for link in list(self._links):
             link.close()
+        self._runner.close()
         if self._loop is not None:
             self._loop.call_soon_threadsafe(self._loop.stop)
 
@@ -116,10 +122,12 @@ class ActorWorker:
                     if not attached.done():
                         attached.set_result(None)
                     pause = 0
+                    if self.tasks:
+                        self._runner.serve(link, stay.id)
                     while True:
                         link.call("take", stay.id, [], 0, None)
             except Exception as error:
-                if not attached.done() and isinstance(error, _REFUSALS):
+                if not attached.done() and isinstance(error, REFUSALS):
                     return attached.set_exception(error)
                 if not pause and not self._closed.is_set() and threading.main_thread().is_alive():
                     tell("the actors of the worker %s are not attached, and try again: %s", self._name,
@@ -174,7 +182,7 @@ class ActorWorker:
                     if self._retires(stay, False):
                         return
                 tasks = link.call("take", stay.id, done, 1, IDLE_MS)
-            except _REFUSALS as error:
+            except REFUSALS as error:
                 why = worker.refused("the host cannot take the answer, so the call had no effect: %s" % error)
                 link.call("take", stay.id, [{"id": each["id"], "error": why} for each in done], 0, 0)
                 raise
@@ -192,7 +200,7 @@ class ActorWorker:
             try:
                 return link.call(op, stay.id, task["id"], argument)
             except (OSError, EOFError, RemoteError) as error:
-                if not isinstance(error, _REFUSALS):
+                if not isinstance(error, REFUSALS):
                     troubles.append(error)
                 raise
 
@@ -218,6 +226,8 @@ class ActorWorker:
             finally:
                 with in_use:
                     is_over = True
+            if outcome.effects and "plans" in outcome.effects:
+                self._require_plans_run(turn, outcome.effects["plans"])
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
                 call("actor_sends", [message._asdict() for message in self._for_their_types(outcome, call)])
@@ -226,14 +236,24 @@ class ActorWorker:
         except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
             answer = {"lacks": "code that can read these arguments (%s)" % str(mismatch).partition(". It did not")[0]}
             if not turn.get("waits_for_code"):
-                answer["error"] = _described(link, TypeError(str(mismatch)), turn["method"])
+                answer["error"] = described_error(link, TypeError(str(mismatch)))
         except BaseException as error:  # sys.exit() too: the caller has to know
-            answer = {"error": _described(link, error, turn["method"])}
+            is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
+            answer = {"error": described_error(link, error, keeps_code=not is_refusal)}
         finally:
             self._count(stay, -1)
         if troubles:
             raise troubles[0]
         return answer
+
+    def _require_plans_run(self, turn: Dict[str, Any], plans: List[Dict[str, Any]]) -> None:
+        """An earlier host would take a request for a message, and drop a task."""
+        if not turn.get("takes_plans"):
+            raise Unavailable("%s.%s had no effect: requests and tasks need a later version of Holdfast than the host "
+                              "has; upgrade the hosts" % (turn["type"], turn["method"]))
+        for name in {each["task"]["function"] for each in plans if "task" in each} - self.tasks.keys():
+            raise RuntimeError("%s.%s had no effect: the task '%s' was defined after the worker had begun; define or "
+                               "import it before, at the top of a module" % (turn["type"], turn["method"], name))
 
     def _for_their_types(self, outcome: actor_turns.Outcome, call: Callable[[str, Any], Any]) -> Iterator[Message]:
         """The messages. This asks the host, so it is not done in the method, which may run on the event loop."""
@@ -283,15 +303,6 @@ async def _caught(method: Coroutine[Any, Any, Any]) -> Tuple[Any, Optional[BaseE
         return None, error
 
 
-def _described(link: Link, error: BaseException, method: str) -> Dict[str, Any]:
-    if type(error) in BY_CODE.values() and method != actor_turns.REFUSED:  # which is never tried again
-        return {"type": "holdfast." + type(error).__name__, "message": str(error)}
-    described = link.error(error)
-    if all(type(each) in worker.PLAIN for each in error.args):
-        described["arguments"] = list(error.args)
-    return described
-
-
 def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optional[ActorWorker]:
     """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
     classes = [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
@@ -306,24 +317,25 @@ class InProgram:
     def __init__(self, settings: Settings) -> None:
         self.pid = os.getpid()
         self.classes: Dict[str, Type[Actor]] = {}
+        self.tasks: Dict[str, Any] = {}
         self._settings = settings
         self._lock = threading.Lock()
         self._worker: Optional[ActorWorker] = None
 
     def add(self, classes: Iterable[Type[Actor]]) -> None:
-        """A class replaces an earlier one of its type, as when a notebook's cell runs again."""
+        """A class or task replaces an earlier one of its type or name, as when a notebook's cell runs again."""
         with self._lock:
             wanted = {**self.classes, **{kind._type: kind for kind in classes}}
-            if wanted == self.classes:
+            if wanted == self.classes and (self.tasks == defined_tasks or not wanted):
                 return
             new = ActorWorker(functools.partial(BridgeLink, self._settings), "actors-%d" % self.pid, wanted.values())
             new.start(self._settings.patience)
-            old, self._worker, self.classes = self._worker, new, wanted
+            old, self._worker, self.classes, self.tasks = self._worker, new, wanted, new.tasks
             if old is None:
                 stop_at_exit(self.close)
             else:
                 old.retire(0)
-                threading.Thread(target=old.leave, daemon=True).start()
+                threading.Thread(target=old.leave, args=(True,), daemon=True).start()
 
     def close(self) -> None:
         if self._worker is not None:

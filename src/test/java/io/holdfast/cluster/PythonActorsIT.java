@@ -54,6 +54,37 @@ class PythonActorsIT {
         public Future<Value> peek(String at) { return ask(Notebook.class, at, Notebook::read); }
       }
       """;
+  private static final String EVENT = """
+      package tickets;
+      import io.holdfast.model.*;
+      import io.vertx.core.Future;
+      import java.math.BigDecimal;
+      import java.util.List;
+      record Bill(String order, BigDecimal price) {}
+      @SharedType("order") interface Order { Future<List<Bill>> allBills(); }
+      @SharedType("event") interface Event {
+        Future<Bill> reserve(String order);
+        Future<Void> audit(String order);
+        @Internal Future<Void> audited(List<Bill> bills);
+      }
+      public class Gig extends io.holdfast.actor.Actor<Gig.State> implements Event {
+        public record State(int sold) {}
+        protected State initial() { return new State(0); }
+        public Future<Bill> reserve(String order) {
+          setState(new State(state().sold() + 1));
+          return state().sold() > 1 ? Future.failedFuture(new IllegalStateException("sold out"))
+              : Future.succeededFuture(new Bill(order, new BigDecimal("12.50")));
+        }
+        public Future<Void> audit(String order) {
+          request(Order.class, order, Order::allBills).then(Event::audited);
+          return Future.succeededFuture();
+        }
+        public Future<Void> audited(List<Bill> bills) {
+          send(ObjectCall.of("ended", "put", state().sold() + " " + bills));
+          return Future.succeededFuture();
+        }
+      }
+      """;
 
   @TempDir
   private Path directory;
@@ -113,6 +144,67 @@ class PythonActorsIT {
     assertThat(Files.readString(EXAMPLE.resolve("README.md"))).contains("```\n" + output(waiting) + "\n```");
     assertThat(output(start(HostProcess.LAUNCHER, "call", "--at", bridge, "--authkey-file", key, "employee/bob",
         "raise_salary", "1000"))).isEqualTo("52000");
+  }
+
+  @Test
+  void anOrderEndsOnceWhileItsWorkerAndItsHostAreKilled() throws Exception {
+    for (String line : List.of("add clerk --key-file clerk.key", "allow clerk event/gig reserve audit",
+        "allow clerk ended put", "allow clerk workers attach take leave actor_sends offer_actor:order")) {
+      output(start(HostProcess.LAUNCHER, (Object[]) ("users " + line).split(" ")));
+    }
+    Path settings = Files.writeString(directory.resolve("settings.json"),
+        JsonObject.of("access", JsonObject.of("users", directory + "/conf/users.json")).encode());
+    SourceCode.compile(directory.resolve("classes"), "tickets.Gig", EVENT);
+    Files.copy(PROGRAMS.resolve("orders.py"), directory.resolve("orders.py"));
+    String bridge = ClusterOfHosts.freeAddress();
+    String listener = ClusterOfHosts.freeAddress();
+    HostProcess host = new HostProcess(directory.resolve("host"), List.of("--config", settings.toString(),
+        "--classpath", directory + "/classes", "--actors", "tickets.Gig", "--declare", "ended=queue",
+        "--bridge", bridge, "--python", listener));
+    places = List.of(new Place(host, "", bridge, listener));
+    host.start().awaitReady();
+    Object[] withKey = {"worker", "orders", "--at", listener, "--authkey-file", key, "--processes", 1};
+    HoldfastProcess worker = start(HostProcess.LAUNCHER, withKey);
+    worker.awaitLine("READY", DEADLINE_S);
+    worker.awaitLine("READY", DEADLINE_S);
+    output(call("order/1", "place", "gig"));
+    String attempt = worker.awaitLine("CHARGING", DEADLINE_S);
+
+    worker.kill().ended();
+    while (!output(command("failed", "order/")).contains("no attached worker has the task 'order.charge'")) {
+      assertThat(output(command("top", "--once"))).contains("order.charge");
+    }
+    assertThat(output(command("top", "--once"))).contains("no attached worker has the task 'order.charge'");
+    worker = start(HostProcess.LAUNCHER, withKey);
+    assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
+    host.kill();
+    host.start().awaitReady();
+    assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
+    assertThat(worker.terminate().ended().code()).as("it does not wait until its grace is over").isZero();
+
+    worker = start(HostProcess.LAUNCHER, "worker", "orders", "--at", bridge, "--user", "clerk", "--authkey-file",
+        "clerk.key", "--processes", 1);
+    assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
+    Files.createFile(directory.resolve("bank-answers"));
+    assertThat(output(call("ended", "get"))).contains("1 [Bill[order=1, price=12.50]]");
+    assertThat(call("order/2", "place", "other").ended().toString()).contains("may not", "event/other");
+    output(call("order/2", "place", "gig"));
+    assertThat(output(call("ended", "get"))).contains("sold out");
+    worker.terminate().ended();
+
+    start(HostProcess.LAUNCHER, withKey);
+    output(call("order/3", "doom"));
+    assertThat(output(call("ended", "get"))).contains("Unknown: 5 workers were lost");
+    assertThat(output(call("ended", "size"))).isEqualTo("0");
+  }
+
+  private HoldfastProcess call(Object... arguments) throws Exception {
+    return command("call", arguments);
+  }
+
+  private HoldfastProcess command(String name, Object... arguments) throws Exception {
+    return start(HostProcess.LAUNCHER, Stream.concat(Stream.of(name, "--at", places.get(0).bridge(), "--authkey-file",
+        key), Stream.of(arguments)).toArray());
   }
 
   @Test

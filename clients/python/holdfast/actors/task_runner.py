@@ -1,0 +1,180 @@
+"""Runs the tasks of actors in a worker. They have their own threads and event loop, so they hold up no method."""
+import asyncio
+import functools
+import inspect
+import queue
+import threading
+from typing import Any, Awaitable, Callable, ContextManager, Dict, Optional, Set, Tuple
+
+from ..outages import tell
+from .calls import Mismatch
+from .links import REFUSALS, Link, described_error, worker
+from .tasks import Task, attempting, is_final, result_sent
+
+THREAD = "tasks"  # the pool hands out attempts only under this name
+FINAL = "final:"  # before the type of an error after which the host does not try again
+PAUSE_S = 0.2  # before an answer is handed in again
+
+
+class _Attempt:
+    def __init__(self, given: Dict[str, Any], task: Task[Any, Any], link: Link) -> None:
+        self.id, self.turn, self.task, self.link = given["id"], given["turn"], task, link
+        self.is_stopped = False  # nobody waits for its outcome
+        self.job: "Optional[asyncio.Task[None]]" = None  # on the event loop
+
+
+class TaskRunner:
+    """One connection takes all attempts, and one hands in the answers. A plain function gets a thread of its own."""
+
+    def __init__(self, name: str, tasks: Dict[str, Task[Any, Any]],
+                 connect: Callable[[], ContextManager[Link]]) -> None:
+        self.tasks = tasks
+        self._name, self._connect = name, connect
+        self._lock = threading.Lock()
+        self._open: Dict[int, _Attempt] = {}  # the host waits for their answers
+        self._running: Dict[str, Set[_Attempt]] = {each: set() for each in tasks}  # also if they are stopped
+        self._answers: "queue.SimpleQueue[Optional[Tuple[_Attempt, Dict[str, Any]]]]" = queue.SimpleQueue()
+        self._loop: Optional[asyncio.AbstractEventLoop] = None
+        self._is_closed = False
+
+    def serve(self, link: Link, worker_id: str) -> None:
+        """Takes attempts until the link fails. The host gives them to others then."""
+        answers = self._answers = queue.SimpleQueue()
+        threading.Thread(target=self._hand_in, args=(worker_id, answers), name="holdfast-answers", daemon=True).start()
+        try:
+            while True:
+                for given in link.call("take", worker_id, [], 1, None, THREAD):
+                    if "turn" in given:
+                        self._begin(given, link)
+                    elif attempt := self._open.pop(given["id"], None):
+                        self._stop(attempt)
+        finally:
+            left, self._open = list(self._open.values()), {}
+            for attempt in left:
+                self._stop(attempt)
+            answers.put(None)
+
+    def give_back(self) -> None:
+        """Other workers get the attempts that still run, and these do not count as failed."""
+        for attempt in list(self._open.values()):
+            self._answers.put((attempt, {"lacks": "the time to finish it (%s has ended)" % self._name}))
+            self._stop(attempt)
+
+    def close(self) -> None:
+        with self._lock:
+            self._is_closed = True
+            if self._loop is not None:
+                self._loop.call_soon_threadsafe(self._loop.stop)
+
+    def _begin(self, given: Dict[str, Any], link: Link) -> None:
+        attempt = self._open[given["id"]] = _Attempt(given, self.tasks[given["turn"]["method"]], link)
+        task = attempt.task
+        with self._lock:
+            running = self._running[task.name]
+            late = sum(each.is_stopped for each in running) if len(running) >= task.at_once else 0
+            running.add(attempt)
+        if late:  # no thread can be stopped, so their number would have no limit
+            return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
+                                                "calls a timeout, and restart %s)" % (late, self._name)})
+        try:
+            args, named = task.method.received(*link.arguments(given))
+        except Exception as unfit:  # another version of the function may have made it
+            why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)
+            return self._end(attempt, {"lacks": "code that can read these arguments (%s)" % why})
+        call = functools.partial(task.function, *args, **named)
+        try:
+            if inspect.iscoroutinefunction(task.function):
+                self._on_loop(attempt, call)
+            else:
+                threading.Thread(target=self._call, args=(attempt, call), name="holdfast-task", daemon=True).start()
+        except RuntimeError:
+            self._end(attempt, {"lacks": "a thread for it (the system has no more: let fewer tasks run at once)"})
+
+    def _call(self, attempt: _Attempt, call: Callable[[], Any]) -> None:
+        try:
+            with attempting(attempt.turn):
+                result = call()
+            if inspect.iscoroutine(result):  # a decorator has hidden that it is async
+                return self._on_loop(attempt, lambda: result)
+            answer = _returned(attempt, result)
+        except BaseException as error:  # sys.exit() too
+            answer = _raised(attempt, error)
+        self._end(attempt, answer)
+
+    def _on_loop(self, attempt: _Attempt, call: Callable[[], Awaitable[Any]]) -> None:
+        async def run() -> None:
+            attempt.job = asyncio.current_task()
+            try:
+                with attempting(attempt.turn):
+                    result = None if attempt.is_stopped else await call()
+                answer = _returned(attempt, result)
+            except BaseException as error:  # SystemExit would end the loop of all tasks
+                answer = _raised(attempt, error)
+            self._end(attempt, answer)
+
+        with self._lock:
+            if self._loop is None and not self._is_closed:
+                loop = asyncio.new_event_loop()
+                threading.Thread(target=_run, args=(loop,), name="holdfast-task-loop", daemon=True).start()
+                self._loop = loop
+            if self._loop is not None and not self._is_closed:
+                asyncio.run_coroutine_threadsafe(run(), self._loop)
+
+    def _stop(self, attempt: _Attempt) -> None:
+        with self._lock:
+            attempt.is_stopped = True
+            if self._loop is not None and not self._is_closed:
+                self._loop.call_soon_threadsafe(lambda: attempt.job and attempt.job.cancel())
+
+    def _end(self, attempt: _Attempt, answer: Dict[str, Any]) -> None:
+        with self._lock:
+            self._running[attempt.task.name].discard(attempt)
+            if not attempt.is_stopped:
+                self._answers.put((attempt, answer))
+
+    def _hand_in(self, worker_id: str, answers: "queue.SimpleQueue[Any]") -> None:
+        """An answer that does not get through goes to the end, until its time limit ends its attempt."""
+        while next_one := answers.get():
+            if self._open.get(next_one[0].id) is not next_one[0]:
+                continue
+            try:
+                with self._connect() as link:
+                    while next_one:
+                        self._hand_in_one(link, worker_id, *next_one)
+                        next_one = answers.get()
+                    return
+            except Exception as error:
+                if isinstance(error, REFUSALS):
+                    tell("the worker %s cannot hand in the answer of a task: %r", self._name, error)
+                answers.put(next_one)
+                threading.Event().wait(PAUSE_S)
+
+    def _hand_in_one(self, link: Link, worker_id: str, attempt: _Attempt, answer: Dict[str, Any]) -> None:
+        if self._open.get(attempt.id) is attempt:
+            try:
+                link.call("take", worker_id, [dict(answer, id=attempt.id)], 0, 0)
+            except REFUSALS as error:
+                why = worker.refused("the task has run, but the host cannot take its answer: %s" % error)
+                link.call("take", worker_id, [{"id": attempt.id, "error": dict(why, type=FINAL + "TypeError")}], 0, 0)
+            self._open.pop(attempt.id, None)
+
+
+def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
+    return attempt.link.result(result_sent(attempt.task, result) if attempt.turn["task"]["wants_result"] else None)
+
+
+def _raised(attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
+    described = described_error(attempt.link, error)
+    return {"error": dict(described, type=FINAL + described["type"]) if is_final(error) else described}
+
+
+def _run(loop: asyncio.AbstractEventLoop) -> None:
+    """When the worker closes, the attempts that are left may still clean up."""
+    try:
+        loop.run_forever()
+        if left := asyncio.all_tasks(loop):
+            for each in left:
+                each.cancel()
+            loop.run_until_complete(asyncio.wait(left))
+    finally:
+        loop.close()

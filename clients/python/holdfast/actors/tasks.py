@@ -1,0 +1,153 @@
+"""Functions that actors run as tasks: after their call is durable, beside them, and again if they fail."""
+import contextlib
+import contextvars
+import functools
+import inspect
+import re
+import sys
+from typing import TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, NamedTuple, Optional, Tuple, TypeVar, overload
+
+from ..actor_names import actor_at, defined_tasks
+from ..errors import TooLarge
+from ..times import Span, interval_ms
+from ..values import encoded
+from .calls import Method
+from .context import entered
+
+if sys.version_info >= (3, 10):
+    from typing import ParamSpec
+elif TYPE_CHECKING:
+    from typing_extensions import ParamSpec
+else:
+    ParamSpec = TypeVar
+
+W = ParamSpec("W")
+R = TypeVar("R")
+# The limits of a host.
+MOST_AT_ONCE, MOST_ATTEMPTS, LONGEST_MS = 2_000, 2 ** 31 - 1, 30 * 86_400_000
+# No such result has 1 MB or less as JSON. The host checks that limit, but a far larger result would not reach it.
+_MOST_BYTES = 6 << 20
+_MOST_CAUSES = 16
+_attempt: "contextvars.ContextVar[TaskAttempt]" = contextvars.ContextVar("holdfast attempt")
+
+
+class DoNotRetry(Exception):
+    """Raise it in a task when another attempt would not help. It may also be a base class, or the cause, of your
+    error."""
+
+
+class TaskAttempt(NamedTuple):
+    """The attempt of a task that runs. `id` is a UUID that all attempts of the task share: use it as an idempotency
+    key. `actor` is the name of the actor that has made the task. `number` is 1 for the first attempt."""
+
+    id: str
+    actor: str
+    number: int
+
+    @staticmethod
+    def current() -> "TaskAttempt":
+        """The attempt that the calling code belongs to. Raises RuntimeError outside a task."""
+        try:
+            return _attempt.get()
+        except LookupError:
+            raise RuntimeError("no task runs here; call TaskAttempt.current() in the function of the task, and let "
+                               "an actor run that with self.task()") from None
+
+
+class Task(Generic[W, R]):
+    """A function that is marked `@holdfast.task`. It is no function itself, so no worker offers it to clients."""
+
+    def __init__(self, function: Callable[W, R], name: str, terms: Dict[str, int], at_once: int) -> None:
+        functools.update_wrapper(self, function)
+        self.function, self.name, self.terms, self.at_once = function, name, terms, at_once
+
+    def __call__(self, /, *args: "W.args", **named: "W.kwargs") -> R:
+        """Calls the function at once, as its own test does."""
+        return self.function(*args, **named)
+
+    @functools.cached_property
+    def method(self) -> Method:
+        """Not before its first use, because annotations may name classes that are defined later."""
+        return Method(self.function, self.name, has_self=False)
+
+
+@overload
+def task(function: Callable[W, R], /) -> Task[W, R]: ...
+
+
+@overload
+def task(*, timeout: Span = 60, attempts: int = 10, pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100,
+         name: Optional[str] = None) -> Callable[[Callable[W, R]], Task[W, R]]: ...
+
+
+def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60, attempts: int = 10,
+         pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100, name: Optional[str] = None) -> Any:
+    """Marks a plain or async function that actors run with `self.task`. Each attempt has `timeout`, and so many
+    `attempts` may fail. The `pauses` between them double from the first to the longest. A host runs `at_once` for each
+    type of actors. Waiting tasks find the function by `name`, which is its own by default."""
+    limit_ms, first_ms, longest_ms = (interval_ms(each) or 0 for each in (timeout, *pauses))
+    if not (0 < limit_ms <= LONGEST_MS and 0 < first_ms <= longest_ms <= LONGEST_MS):
+        raise ValueError("a task has timeout=%r and pauses=%r; use times from 0.001 s to 30 days, and the shorter "
+                         "pause first" % (timeout, pauses))
+    for option, count, most in ("attempts", attempts, MOST_ATTEMPTS), ("at_once", at_once, MOST_AT_ONCE):
+        if type(count) is not int or not 0 < count <= most:
+            raise ValueError("a task has %s=%r; use a whole number from 1 to %d" % (option, count, most))
+    terms = {"timeout_ms": limit_ms, "attempts": attempts, "first_pause_ms": first_ms, "longest_pause_ms": longest_ms}
+
+    def mark(marked: Callable[..., Any]) -> Task[Any, Any]:
+        own = getattr(marked, "__name__", "") if name is None else name
+        if not callable(marked) or not re.fullmatch(r"\w{1,200}", own):
+            raise TypeError("%r cannot be a task with the name %r; mark a function, or pass name= with up to 200 "
+                            "letters, digits and underscores" % (marked, own))
+        earlier = defined_tasks.get(own)
+        if earlier is not None and not _is_defined_again(marked, earlier.function):
+            raise TypeError("%r and %r are both tasks with the name '%s', by which workers find them; give one "
+                            "another, with @holdfast.task(name=…)" % (earlier.function, marked, own))
+        made = defined_tasks[own] = Task(marked, own, terms, at_once)
+        return made
+    return mark if function is None else mark(function)
+
+
+def _is_defined_again(one: Any, other: Any) -> bool:
+    """As when a notebook's cell runs again, or a script is also imported."""
+    def places(function: Any) -> Any:
+        code = getattr(inspect.unwrap(function), "__code__", None)
+        return {(getattr(function, "__qualname__", None), each)
+                for each in (function.__module__, code.co_filename if code else function.__module__)}
+    return bool(places(one) & places(other))
+
+
+# ---------------------------------------------------------------- an attempt, in a worker or in the test kit
+
+@contextlib.contextmanager
+def attempting(turn: Dict[str, Any]) -> Iterator[None]:
+    """Gives the code its attempt, its trace and its log fields."""
+    token = _attempt.set(TaskAttempt(turn["task"]["id"], actor_at(turn["type"], turn["key"]).name,
+                                     turn["task"]["number"]))
+    try:
+        with entered(turn["type"], turn["method"], turn):
+            yield
+    finally:
+        _attempt.reset(token)
+
+
+def result_sent(of: Task[Any, Any], result: Any) -> Any:
+    """The result as data. What this raises is final, because the function has done its work."""
+    try:
+        data = of.method.result_sent(result, True)
+        size = len(encoded((data,)))
+    except Exception as error:  # whatever a class does
+        raise TypeError("the task %s has run, but its result cannot be stored: %s" % (of.name, error)) from DoNotRetry()
+    if size > _MOST_BYTES:
+        raise TooLarge("the task %s has run, but its result has more than 1 MB, the limit for a continuation; keep "
+                       "large data elsewhere, and return its key" % of.name) from DoNotRetry()
+    return data
+
+
+def is_final(error: Optional[BaseException]) -> bool:
+    """A framework may have wrapped what the code has raised."""
+    for _ in range(_MOST_CAUSES):
+        if error is None or isinstance(error, DoNotRetry):
+            return error is not None
+        error = error.__cause__
+    return False
