@@ -135,7 +135,7 @@ class HostedTasksTest(BuyerCase):
         self.do(lambda a: a.cancel_task("n"))
         self.assertEqual(["cancelled"], self.hear())
         self.do(lambda a: a.task(nap, or_else=a.failed)())
-        self.assertEqual(["Unknown: buyer.nap.run has not ended within 300 ms", "begun", "cancelled"],
+        self.assertEqual(["Unknown: buyer.nap.run has not ended within 1000 ms", "begun", "cancelled"],
                          sorted(each.partition(",")[0] for each in self.hear(3)))
 
     def test_more_tasks_hang_than_a_type_has_places_for_methods(self) -> None:
@@ -147,9 +147,9 @@ class HostedTasksTest(BuyerCase):
     def test_a_thread_that_hangs_keeps_its_place_and_the_operator_is_told(self) -> None:
         self.addCleanup(gate.set)
         self.do(lambda a: a.task(block, then=a.done, or_else=a.failed)())
-        waiting = self.listed("1 attempts were given up and still run")
+        self.listed("1 attempts were given up and still run")
         gate.set()
-        self.m.host.retry_messages("buyer/" + self.key, waiting["id"])
+        self.m.host.retry_messages("buyer/" + self.key)
         self.assertEqual(["done"], self.hear())
 
     def test_a_worker_that_ends_leaves_its_task_to_the_next_one(self) -> None:
