@@ -2,7 +2,6 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.HostJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,8 @@ public final class TicketsExample {
   /** With its unit tests. */
   public static void compile(Path classes) throws IOException {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, Stream.concat(Stream.of("-parameters",
-        "-proc:none", "-cp", HostJvm.CLASS_PATH, "-d", classes.toString()), sources().stream().map(Path::toString))
-        .toArray(String[]::new))).as("what the compiler returns").isZero();
+        "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()),
+        sources().stream().map(Path::toString)).toArray(String[]::new)))
+        .as("what the compiler returns").isZero();
   }
 }
