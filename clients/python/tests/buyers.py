@@ -106,6 +106,10 @@ class Buyer(holdfast.Actor, type="buyer"):
         self._note("%s: %s%s" % (type(error).__name__, error, getattr(error, "code", "")))
 
     @holdfast.internal
+    def cancel(self, why: Any) -> None:
+        self._note("cancel: %s" % why)
+
+    @holdfast.internal
     def explode(self, number: int) -> None:
         self._note(number // len(self.notes))
 

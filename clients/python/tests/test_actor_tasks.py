@@ -96,6 +96,13 @@ class HostedTasksTest(BuyerCase):
         self.assertRaises(holdfast.Denied, self.m.actor(Buyer, self.key).got, 1)
         self.assertEqual({"buy", "run", "twice"}, set(self.m.find("holdfast.actor-types")["buyer"]["methods"]))
 
+    def test_actors_get_an_internal_cancel_and_clients_that_of_every_object(self) -> None:
+        self.assertRaises(holdfast.Denied, self.m.actor(Buyer, self.key).cancel, "now")
+        self.assertIs(False, self.m.actor(Buyer, self.key).cancel(1))
+        self.do(lambda a: a.request(Buyer, "other", or_else=a.cancel).twice(-1),
+                lambda a: a.send(Buyer, "other").cancel(1), lambda a: a.remind("r", 0).cancel(2))
+        self.assertEqual(["cancel: 1", "cancel: 2", "cancel: negative"], sorted(self.hear(3)))
+
     def test_internal_methods_and_tasks_outlast_the_offer_of_an_earlier_version(self) -> None:
         pool, earlier = self.m.find("workers"), "a worker of version 0.3"
         pool.attach(earlier, "earlier")

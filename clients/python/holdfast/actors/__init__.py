@@ -116,6 +116,10 @@ def internal(method: F) -> F:
     return method
 
 
+def is_marked_internal(kind: Type[Any], name: str) -> bool:
+    return any(hasattr(vars(base).get(name), "_holdfast_internal") for base in kind.__mro__)
+
+
 class Actor:
     """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", version=1)`. Its annotated
     attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
@@ -151,7 +155,8 @@ class Actor:
             if name.startswith("_") or name in _HOOKS or name in vars(Actor) and member is vars(Actor)[name]:
                 continue
             if name in vars(Actor) and name not in _YIELDING or (
-                    inspect.isfunction(member) and hasattr(ObjectOperations, name)):
+                    inspect.isfunction(member) and hasattr(ObjectOperations, name)
+                    and not (name == "cancel" and is_marked_internal(cls, name))):  # clients get that of every object
                 raise TypeError("%s cannot have '%s', because every actor has that; rename it" % (cls.__name__, name))
             if inspect.isfunction(member):
                 cls._methods[name] = member

@@ -6,7 +6,7 @@ from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, O
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
-from . import Actor, Effects, Message, Take, split
+from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, error_in as error_in, method_of
 from .context import entered
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
@@ -51,7 +51,7 @@ def only_reads(method: Any) -> bool:
 
 
 def is_internal(kind: Type[Actor], name: str) -> bool:
-    return name in kind._methods and any(hasattr(vars(base).get(name), "_holdfast_internal") for base in kind.__mro__)
+    return name in kind._methods and is_marked_internal(kind, name)
 
 
 def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:

@@ -82,7 +82,7 @@ final class ActorClass {
     this.rules = rules;
     described.requireFitForActors(name);
     List<String> internal = rules.internal().orElse(List.of());
-    HostedClass.requireFitForActors(name, internal);
+    HostedClass.requireFitAsInternal(name, internal);
     List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
         OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
     type = ActorObject.STORED.withModel(new TypeModel(name, described.doc(), AnyActor.class, operations,

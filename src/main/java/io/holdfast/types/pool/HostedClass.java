@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ActorNames;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectRuntime;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,9 +27,13 @@ public record HostedClass(String doc, Map<String, HostedMethod> methods) {
     requireFitForActors(type, methods.keySet());
   }
 
-  /** @throws BadArguments if actors cannot have methods with these names */
+  /** @throws BadArguments if actors cannot have internal methods with these names */
   @ApiStatus.Internal
-  public static void requireFitForActors(String type, Collection<String> methods) {
+  public static void requireFitAsInternal(String type, Collection<String> methods) {
+    requireFitForActors(type, methods.stream().filter(name -> !name.equals(ObjectRuntime.CANCEL)).toList());
+  }
+
+  private static void requireFitForActors(String type, Collection<String> methods) {
     for (String method : methods) {
       // Standard-library clients put these names into source code, and run that.
       if (!method.matches("\\p{L}[\\p{L}\\p{Nd}_]{0,199}") || ObjectOperations.MODEL.find(method) != null) {

@@ -455,7 +455,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     requireShort(ownInternals.values().stream()
         .flatMap(its -> Stream.concat(its.internal().stream(), its.tasks().keySet().stream())).toList(), own);
     described.requireFitForActors(type);
-    HostedClass.requireFitForActors(type, internals.internal());
+    HostedClass.requireFitAsInternal(type, internals.internal());
     if (!workers.offers(Need.actor(type)) && workers.actors().size() >= MOST_ACTOR_TYPES) {
       throw new TooLarge("the workers offer " + MOST_ACTOR_TYPES + " types of actors, the limit; end some of them");
     }
