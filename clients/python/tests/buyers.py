@@ -90,7 +90,11 @@ class Buyer(holdfast.Actor, type="buyer"):
         self._note("%s %s%s" % (tag.id, number, more))
 
     @holdfast.internal
-    def got_any(self, what):  # noqa: ANN001, ANN201
+    def got_any(self, what: Any) -> None:
+        self._note(what)
+
+    @holdfast.internal
+    def got_bare(self, what):  # noqa: ANN001, ANN201
         self._note(what)
 
     @holdfast.internal

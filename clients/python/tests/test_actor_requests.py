@@ -46,7 +46,7 @@ class RequestsTest(KitCase):
                 lambda a: a.request(Buyer, 2, then=partial(a.got_for, PAID, None, more="?")).twice(2),
                 lambda a: a.request(Buyer, 2, then=a.done).twice(3),
                 lambda a: a.request(Buyer, 2, or_else=partial(a.got, number=7)).twice(-1),
-                lambda a: a.request(Buyer, 2, or_else=a.got_any).twice(-1))
+                lambda a: a.request(Buyer, 2, or_else=a.got_bare).twice(-1))
         self.assert_notes("r1 2", "r1 4!", "r1 None?", "done", "7", "negative")
 
     def test_an_error_without_or_else_is_kept_and_its_retry_still_continues(self) -> None:
@@ -72,6 +72,11 @@ class RequestsTest(KitCase):
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=lambda number: a.got(number)).twice(1)),
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=a._note).twice(1)),
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=Buyer().got).twice(1)),
+                ("without calling it", lambda a: a.task(charge, then=a.got(1))("1")),
+                ("called the task charge directly", lambda a: charge("1")),
+                (r"write it as self.task\(charge", lambda a: [a.task(charge), a.task(charge)("1")]),
+                ("write it as self.request", lambda a: a.request(Buyer, 2, then=a.done).run),
+                ("plain data in place of Receipt", lambda a: a.task(charge, then=a.got_bare)("1")),
                 ("check its parameters", lambda a: a.request(Buyer, 2, then=a.got_for).twice(1)),
                 ("mark it @holdfast.task", lambda a: a.task(print)()),
                 ("missing a required argument", lambda a: a.task(charge)()),
@@ -91,10 +96,15 @@ class RequestsTest(KitCase):
         for parameter, outcome in (int, Optional[int]), (list[int], list[str]), (Receipt, longer), (int, float):
             self.assertFalse(_takes(parameter, outcome), (parameter, outcome))
 
-    def test_a_request_or_task_without_its_call_is_reported(self) -> None:
-        with self.assertLogs("holdfast") as logs:
-            self.do(lambda a: a.task(charge, then=a.done))
-        self.assertIn("self.task(charge, …)(…)", logs.output[0])
+    def test_a_task_is_refused_if_workers_would_run_another_closure(self) -> None:
+        def sender(channel: str) -> Callable[[], str]:
+            def notify() -> str:
+                return channel
+            return notify
+
+        sms, mail = (holdfast.task(sender(each)) for each in ("sms", "mail"))
+        self.do(lambda a: a.task(mail)())
+        self.assertRaisesRegex(TypeError, "has taken the name 'notify'", self.do, lambda a: a.task(sms)())
 
     def test_a_result_that_is_too_large_goes_to_or_else_and_has_no_effect(self) -> None:
         self.do(lambda a: a.request(Buyer, 1, then=a.charged, or_else=a.failed).buy(1_000_000))
@@ -306,6 +316,7 @@ class TasksTest(KitCase):
                         {"at_once": 2_001}):
             self.assertRaises(ValueError, holdfast.task, **options)
         self.assertRaisesRegex(TypeError, "pass name=", holdfast.task, lambda: None)
+        self.assertRaisesRegex(TypeError, "outside the class", holdfast.task, Buyer.twice)
         self.assertRaisesRegex(TypeError, "both tasks", holdfast.task(name="charge"), pay)
         self.assertEqual(Receipt("1", Decimal(1)), holdfast.task(charge.function)("1"))
 

@@ -15,7 +15,7 @@ from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
 from .context import log_filter as log_filter
-from .continuations import continuation
+from .continuations import LEFT_OUT, continuation
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
@@ -27,7 +27,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
 _YIELDING = ("request", "task", "cancel_task")  # classes from before these methods may have members with their names
 _LONGEST_NAME = 200
-Then = Union[Callable[[R], Any], Callable[[], Any], None]  # a method of the actor, which may take the outcome
+Then = Union[Callable[[R], Any], Callable[[], Any]]  # a method of the actor, which may take the outcome
 
 
 class Message(NamedTuple):
@@ -59,7 +59,7 @@ class Effects:
         self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
         self.plans: List[Dict[str, Any]] = []  # its requests and tasks
         self.cancelled_tasks: List[str] = []
-        self.unmade: set[str] = set()  # requests and tasks that it has named, but not yet called
+        self.unmade: Dict[object, str] = {}  # requests and tasks that it has begun but not called, and how to
         self._lock = threading.RLock()
 
     def __enter__(self) -> "Effects":
@@ -227,38 +227,39 @@ class Actor:
         return Recorder(target, key, lambda call, method: self._running().answer_to(call, method))
 
     @overload
-    def request(self, target: Type[A], key: Key, *, then: Then[Any] = None, or_else: Then[Exception] = None) -> A: ...
+    def request(self, target: Type[A], key: Key, *, then: Then[Any] = ..., or_else: Then[Exception] = ...) -> A: ...
 
     @overload
-    def request(self, target: Type[P], key: str, *, then: Then[Any] = None, or_else: Then[Exception] = None) -> P: ...
+    def request(self, target: Type[P], key: str, *, then: Then[Any] = ..., or_else: Then[Exception] = ...) -> P: ...
 
     @overload
-    def request(self, target: str, key: Optional[Key] = None, *, then: Then[Any] = None,
-                or_else: Then[Exception] = None) -> Any: ...
+    def request(self, target: str, key: Optional[Key] = None, *, then: Then[Any] = ...,
+                or_else: Then[Exception] = ...) -> Any: ...
 
-    def request(self, target: Union[str, Type[Any]], key: Optional[Key] = None, *, then: Then[Any] = None,
-                or_else: Then[Exception] = None) -> Any:
+    def request(self, target: Union[str, Type[Any]], key: Optional[Key] = None, *, then: Then[Any] = LEFT_OUT,
+                or_else: Then[Exception] = LEFT_OUT) -> Any:
         """Sends a message as send() does. Then one method of this actor is called, once: `then` with the result, or
         `or_else` with the error. `self.request(Event, key, then=self.reserved).reserve(seats)`."""
         def note(call: Message, method: Optional[Method]) -> None:
             with self._running() as effects:
+                effects.unmade.pop(note, None)
                 plan = effects.plan(self, Any if method is None else method.result, then, or_else)
                 effects.send(key is not None and not _is_proxy_class(target), call, method)
-                effects.unmade.discard("self.request(…).method(…)")
-                if then or or_else:
+                if plan["then"] or plan["or_else"]:
                     effects.plans.append(dict(plan, message=len(effects.messages) - 1))
-        self._running().unmade.add("self.request(…).method(…)")
-        return Recorder(target, key, note)
+        recorder = Recorder(target, key, note)
+        self._running().unmade[note] = "self.request(…).method(…)"
+        return recorder
 
     @overload
-    def task(self, function: "Task[W, Coroutine[Any, Any, R]]", *, then: Then[R] = None,
-             or_else: Then[Exception] = None, name: Optional[str] = None) -> "Callable[W, None]": ...
+    def task(self, function: "Task[W, Coroutine[Any, Any, R]]", *, then: Then[R] = ...,
+             or_else: Then[Exception] = ..., name: Optional[str] = None) -> "Callable[W, None]": ...
 
     @overload
-    def task(self, function: "Task[W, R]", *, then: Then[R] = None, or_else: Then[Exception] = None,
+    def task(self, function: "Task[W, R]", *, then: Then[R] = ..., or_else: Then[Exception] = ...,
              name: Optional[str] = None) -> "Callable[W, None]": ...
 
-    def task(self, function: "Task[Any, Any]", *, then: Then[Any] = None, or_else: Then[Exception] = None,
+    def task(self, function: "Task[Any, Any]", *, then: Then[Any] = LEFT_OUT, or_else: Then[Exception] = LEFT_OUT,
              name: Optional[str] = None) -> Callable[..., None]:
         """Runs a function that is marked `@holdfast.task` when this method is durable, at least once:
         `self.task(charge, then=self.charged)(price)`. `then` gets its result, or `or_else` the error of its last
@@ -267,19 +268,20 @@ class Actor:
             raise TypeError("%r is not a task; mark it @holdfast.task" % (function,))
         if name is not None and not (isinstance(name, str) and 0 < len(name) <= _LONGEST_NAME):
             raise ValueError("the name of a task is text of 1 to %d characters; change it" % _LONGEST_NAME)
-        method, written = function.method, "self.task(%s, …)(…)" % function.name
+        function.require_own_name()
+        method = function.method
 
         def note(*args: Any, **named: Any) -> None:
-            method.require_fit(args, named)
             with self._running() as effects:
+                effects.unmade.pop(note, None)
+                method.require_fit(args, named)
                 plan = effects.plan(self, method.result, then, or_else)
                 sent = copy.deepcopy(packed(*method.sent(args, named, as_user=True)))  # as data
                 if name is not None:
                     effects.cancel_task(name)
-                effects.unmade.discard(written)
                 effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=sent,
                                                           name=name)))
-        self._running().unmade.add(written)
+        self._running().unmade[note] = "self.task(%s, …)(…)" % function.name
         return note
 
     def cancel_task(self, name: str) -> None:

@@ -21,6 +21,12 @@ def log_filter(record: logging.LogRecord) -> bool:
     return True
 
 
+def is_in_method() -> bool:
+    """A task has entered with the name of its type, and a method with its class."""
+    running = _running.get()
+    return running is not None and isinstance(running[0], type)
+
+
 @contextlib.contextmanager
 def entered(kind: Any, method: str, turn: Dict[str, Any]) -> Iterator[None]:
     """The trace must end with the method, or the worker's next calls would join it."""

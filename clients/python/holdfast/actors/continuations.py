@@ -7,10 +7,12 @@ import typing
 from typing import Any, Callable, Dict, Optional, Tuple
 
 from .calls import ARGS, ERROR, RESULT, Method, method_of, packed
+from .values import is_shared
 
 _UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
 _WIDER = {float: (int,), complex: (int, float), bytes: (bytearray,)}  # as type checkers see them
 _OUTCOME = object()
+LEFT_OUT: Any = object()  # not None, which is what then=self.done() would give
 
 
 def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, outcome: Any) -> Optional[Dict[str, Any]]:
@@ -19,8 +21,12 @@ def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, out
     @param slot: RESULT or ERROR
     @param outcome: its annotation
     @raises TypeError: if it is no method of this actor, or could not take the outcome"""
-    if given is None:
+    if given is LEFT_OUT:
         return None
+    which = "then" if slot == RESULT else "or_else"
+    if given is None:
+        raise TypeError("%s is None; pass the method without calling it, as in %s=self.done, or leave %s out"
+                        % (which, which, which))
     bound, args, named = (given.func, given.args, given.keywords) if isinstance(given, functools.partial) else (
         given, (), {})
     op = next((name for name, each in actor._methods.items()
@@ -29,12 +35,16 @@ def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, out
     if method is None:
         raise TypeError("%s is a method of this actor whose name has no _ in front, as in self.done or "
                         "functools.partial(self.done, tag); not %r. Mark it @holdfast.internal to hide it from clients"
-                        % ("then" if slot == RESULT else "or_else", given))
+                        % (which, given))
     takes_outcome = _takes_outcome(method, args, named)
     hint = method.hint_at(len(args))
     if takes_outcome and not _takes(hint, outcome):
         raise TypeError("%s takes %s, and the outcome is %s; change that annotation"
                         % (method.name, _shown(hint), _shown(outcome)))
+    if takes_outcome and not is_shared(outcome) and any(
+            each.annotation is each.empty for each in list(method.signature.parameters.values())[1 + len(args):][:1]):
+        raise TypeError("%s would get plain data in place of %s; annotate its parameter for the outcome"
+                        % (method.name, _shown(outcome)))
     sent, sent_named = copy.deepcopy(method.sent(args, named, as_user=True))  # as data
     if takes_outcome and (named or slot == ERROR):
         return {"op": op, "args": {**sent_named, ARGS: list(sent)}, "slot": slot}

@@ -12,7 +12,7 @@ from ..errors import TooLarge
 from ..times import Span, interval_ms
 from ..values import encoded
 from .calls import Method
-from .context import entered
+from .context import entered, is_in_method
 
 if sys.version_info >= (3, 10):
     from typing import ParamSpec
@@ -62,8 +62,19 @@ class Task(Generic[W, R]):
         self.function, self.name, self.terms, self.at_once = function, name, terms, at_once
 
     def __call__(self, /, *args: "W.args", **named: "W.kwargs") -> R:
-        """Calls the function at once, as its own test does."""
+        """Calls the function at once, as its own test does. Raises TypeError in a method of an actor."""
+        if is_in_method():
+            raise TypeError("a method of an actor has called the task %s directly, so it would run before the call is "
+                            "durable; write self.task(%s)(…)" % (self.name, self.name))
         return self.function(*args, **named)
+
+    def require_own_name(self) -> None:
+        """Closures of one function, or one method of two objects, look like a task that was defined again."""
+        own: Any = inspect.unwrap(self.function)
+        latest = inspect.unwrap(defined_tasks.get(self.name, self).function)
+        if latest != own and getattr(latest, "__code__", 0) is getattr(own, "__code__", 1):
+            raise TypeError("another task has taken the name '%s', and workers would run that; give each its own, "
+                            "with @holdfast.task(name=…)" % self.name)
 
     @functools.cached_property
     def method(self) -> Method:
@@ -99,6 +110,9 @@ def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60
         if not callable(marked) or not re.fullmatch(r"\w{1,200}", own):
             raise TypeError("%r cannot be a task with the name %r; mark a function, or pass name= with up to 200 "
                             "letters, digits and underscores" % (marked, own))
+        if inspect.isfunction(marked) and next(iter(inspect.signature(marked).parameters), "") == "self":
+            raise TypeError("the task %s takes self, but a task has only its arguments; define it outside the class"
+                            % own)
         earlier = defined_tasks.get(own)
         if earlier is not None and not _is_defined_again(marked, earlier.function):
             raise TypeError("%r and %r are both tasks with the name '%s', by which workers find them; give one "

@@ -109,8 +109,8 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
                     "it as self.remind(name, when).method()" % (name, min(effects.unset)))
     if effects.unmade:
-        shared.warn(name + "(…)", "%s() has begun a request or a task, but made no call of it, so nothing runs. Write "
-                    "it as %s" % (name, min(effects.unmade)))
+        raise TypeError("%s() has begun a request or a task, but made no call of it; write it as %s. The call had no "
+                        "effect" % (name, min(effects.unmade.values())))
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same

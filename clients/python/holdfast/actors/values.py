@@ -71,7 +71,7 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
         return Form(hint, _fields_of, lambda data, read: fill(object.__new__(hint), data, read))
     if not isinstance(hint, type):
         return None
-    return model_form(hint) or library_form(hint, inner, lambda: all(map(_is_shared, inner)))
+    return model_form(hint) or library_form(hint, inner, lambda: all(map(is_shared, inner)))
 
 
 def _aliased(alias: Any) -> Any:
@@ -81,9 +81,9 @@ def _aliased(alias: Any) -> Any:
         return Any
 
 
-def _is_shared(hint: Any) -> bool:
+def is_shared(hint: Any) -> bool:
     form, outer, inner = _meaning(hint)
-    return not converts(hint) or (all(map(_is_shared, inner)) if form is None else form.is_shared)
+    return not converts(hint) or (all(map(is_shared, inner)) if form is None else form.is_shared)
 
 
 def _bound(form: Form, arguments: Dict[Any, Any]) -> Form:
