@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.ChangesTo;
 import io.holdfast.model.Internal;
 import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.StateOutline;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
@@ -74,7 +76,10 @@ final class ActorClass {
           + "raise it, or remove it for no limit");
     }
     rules = new ActorRules(OVERRIDES_REFUSED.get(implementation),
-        Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())));
+        Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
+        Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
+            .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
+        Optional.of(StateOutline.of(state.version(), recordOf(implementation))));
   }
 
   /** A class whose code is in workers. @throws HoldfastException if it breaks a rule */
@@ -159,6 +164,16 @@ final class ActorClass {
   /** Whether it has a {@code refused} of its own. */
   boolean handlesRefusals() {
     return rules.handlesRefusals() || madeHandler;
+  }
+
+  /** Null if its workers do not tell it, and so cannot check a mended state. */
+  StateOutline outline() {
+    return rules.state().orElse(null);
+  }
+
+  /** The queue that gets the changes of its states; null for none. */
+  String changesTo() {
+    return rules.changesTo().orElse(null);
   }
 
   /** Empty for no limit. */

@@ -42,6 +42,11 @@ final class UnknownComponents {
   private UnknownComponents() {
   }
 
+  /** The components of a record as they are stored; null if its annotations may write any. */
+  static Map<Value, Type> of(Class<?> record) {
+    return COMPONENTS.get(record);
+  }
+
   /** The name of one such component; empty if there is none. */
   static Optional<Value> first(Value stored, Class<?> record) {
     return in(stored, TYPES.constructType(record)).findFirst();

@@ -4,8 +4,11 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.Names;
+import io.holdfast.model.StateOutline;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,18 +22,27 @@ import org.jetbrains.annotations.ApiStatus;
  * @param timeLimitMs how long a worker may run a method; empty for no limit
  * @param internal the methods that only actors can call. The {@link HostedClass} lacks them, so no host exposes them
  * @param tasks the functions that its actors can run as tasks, and how many of each may run at once
+ * @param changesTo the queue that gets each change of a state; empty for none
+ * @param state empty unless its workers check mended states
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
-    @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks) {
+    @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
+    @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state) {
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
   public static final ActorRules UNKNOWN = new ActorRules(true, Optional.empty());
   static final String KEY = "rules";
+  /** A larger one is left out: it only helps to read what people type. */
+  private static final int LARGEST_OUTLINE = 64 << 10;
 
-  /** @throws BadArguments if a limit is out of its range, or a task cannot have its name */
+  /** @throws BadArguments if a limit is out of its range, or a task or a queue cannot have its name */
   public ActorRules {
+    changesTo.ifPresent(Names::requireValid);
+    if (state.isPresent() && Weight.of(state.get().components(), LARGEST_OUTLINE) >= LARGEST_OUTLINE) {
+      state = Optional.of(new StateOutline(state.get().version(), Value.none()));
+    }
     if (timeLimitMs.orElse(1L) < 1) {
       throw new BadArguments("a time limit is 1 ms or more, not " + timeLimitMs.get());
     }
@@ -42,9 +54,9 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     });
   }
 
-  /** Without internal methods and tasks. */
+  /** Without anything else. */
   public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
-    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty());
+    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */
@@ -58,7 +70,7 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
       return described instanceof DictValue offer && offer.get(KEY) instanceof DictValue rules
           ? Optional.of(JavaValues.toJava(rules, ActorRules.class)) : Optional.empty();
     } catch (IllegalArgumentException unfit) {
-      throw new BadArguments("'rules' has handles_refusals, time_limit_ms, internal and tasks: "
+      throw new BadArguments("'rules' has handles_refusals, time_limit_ms, internal, tasks, changes_to and state: "
           + unfit.getMessage());
     }
   }

@@ -87,8 +87,8 @@ public interface SharedPool<V> {
 
   @Operation(value = "Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts "
       + "use only the pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, "
-      + "time_limit_ms, internal, tasks}; those of the latest offer count, with the internal methods and tasks of all "
-      + "attached workers. Fails with ObjectGone if the worker is not attached.", grows = true)
+      + "time_limit_ms, internal, tasks, changes_to, state}; those of the latest offer count, with the internal "
+      + "methods and tasks of all attached workers. Fails with ObjectGone if the worker is not attached.", grows = true)
   Future<Void> offerActor(String type, String worker, HostedClass described);
 
   @Operation(value = "For hosts: has a worker run a method of an actor with this state, and returns what it wants to "
