@@ -110,8 +110,12 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
 
   /** The same when the type is known, and whether the operation is one that reads. */
   boolean allows(String name, String type, String operation, boolean reads) {
-    return covers(name) && (types.isEmpty() || types.contains(type))
-        && (names(operation) || reads && operations.contains(READS));
+    return covers(name) && allows(type, operation, reads);
+  }
+
+  /** The same for the names that it covers. */
+  boolean allows(String type, String operation, boolean reads) {
+    return (types.isEmpty() || types.contains(type)) && (names(operation) || reads && operations.contains(READS));
   }
 
   @Override

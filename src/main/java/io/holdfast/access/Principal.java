@@ -46,6 +46,13 @@ public final class Principal {
     return user == null || user.entry().allowing(object, type, operation, reads).isPresent();
   }
 
+  /** The patterns of the names on which the user may call this operation, which only reads, of this type. */
+  public List<String> readable(String type, String operation) {
+    return user == null ? List.of(Permission.ALL) : user.entry().permissions().stream()
+        .filter(permission -> permission.allows(type, operation, true))
+        .flatMap(permission -> permission.objects().stream()).map(NamePattern::text).toList();
+  }
+
   /** Whether the user may call any operation on an object with this name and type. */
   public boolean sees(String object, String type) {
     return user == null || user.entry().sees(object, type);

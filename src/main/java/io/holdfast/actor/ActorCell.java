@@ -19,6 +19,8 @@ final class ActorCell {
   final ActorCounts counts;
   /** Null while it is loaded, and if the journal does not have it. */
   volatile Captured idle;
+  /** Null unless it is. */
+  LoadedActor loaded;
   /** Whether the journal has the record of its creation. It gets that with the first change. */
   volatile boolean isStored;
   boolean isRemoved;

@@ -8,12 +8,14 @@ import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.SortedStateSet;
+import io.holdfast.actor.ActorFact.StateNumbered;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.model.SortedParts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ final class ActorData {
 
   private StateSet state; // null if none is stored
   private SortedStateSet sorted; // the same state; null unless something is sorted in it
+  private StateNumbered numbered; // null unless that fact has followed the state
   private final Map<String, ReminderSet> reminders = new TreeMap<>();
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
@@ -78,7 +81,10 @@ final class ActorData {
     if (fact instanceof StateSet set) {
       state = set;
       sorted = null;
+      numbered = null;
       stateBytes = weigh(set);
+    } else if (fact instanceof StateNumbered held) {
+      numbered = held;
     } else if (fact instanceof SortedStateSet set) {
       apply(set.forWatchers());
       sorted = set;
@@ -101,6 +107,7 @@ final class ActorData {
     } else if (fact instanceof Deleted) {
       state = null;
       sorted = null;
+      numbered = null;
       stateBytes = 0;
       reminders.clear();
       reminderBytes = 0;
@@ -117,7 +124,7 @@ final class ActorData {
   }
 
   Stream<ActorFact> snapshot() {
-    return Stream.concat(Stream.ofNullable(sorted != null ? sorted : state),
+    return Stream.concat(Stream.<ActorFact>of(sorted != null ? sorted : state, numbered).filter(Objects::nonNull),
         Stream.concat(Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()),
             Stream.concat(traces.snapshot(), outcomes.snapshot())));
   }
@@ -137,6 +144,10 @@ final class ActorData {
   /** Null if none is stored. */
   StateSet state() {
     return state;
+  }
+
+  StateNumbered numbered() {
+    return numbered;
   }
 
   SortedParts sorted() {

@@ -14,6 +14,8 @@ import java.util.Optional;
 sealed interface ActorFact {
   /** The first protocol of the log that has actors. */
   int PROTOCOL = 3;
+  /** The first one in which a state keeps its number, whatever else its actor does. */
+  int PROTOCOL_OF_NUMBERS = 4;
   /** The first one that keeps failed messages. */
   int PROTOCOL_OF_FAILURES = 4;
   /** The first one that says what is sorted in a state. */
@@ -36,6 +38,11 @@ sealed interface ActorFact {
     public StateSet forWatchers() {
       return new StateSet(version, state);
     }
+  }
+
+  /** The number of the present state, which {@link StateNumbers} could not compute any more. */
+  @SinceProtocol(PROTOCOL_OF_NUMBERS)
+  record StateNumbered(long number) implements ActorFact, Bookkeeping {
   }
 
   /**

@@ -8,6 +8,7 @@ import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.actor.ActorFact.StateNumbered;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.actor.ActorFact.Traced;
 import io.holdfast.error.HoldfastException;
@@ -73,6 +74,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private boolean handlesRefusal;
   private boolean isTriedAgain; // the operation that runs is a reminder's or a message's
   private Future<?> outcome; // of the operation that runs
+  private Future<List<ActorFact>> mending; // null unless the state is being mended
   private TraceContext trace; // of what the code that runs sends, sets and asks; null for none
 
   void runsIn(LoadedActor where) {
@@ -93,6 +95,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   protected Object perform(OperationModel operation, Arguments arguments) {
     outcome = null;
     trace = running().traceOfEffects();
+    if (operation == StateMending.OPERATION) {
+      mending = new StateMending(home, running()).facts(() -> instances.next(home.code(), this));
+      return mending.map(Value.none());
+    }
     ReminderSet due = running() instanceof ReminderCall reminder ? reminder.due() : null;
     if (due != null && data.reminders().get(due.name()) != due) {
       return Value.none(); // it was set anew or cancelled while its call was queued
@@ -187,6 +193,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   @Override
   protected HoldfastException ran(OperationModel operation) {
+    if (operation == StateMending.OPERATION) {
+      return mended();
+    }
     Effects wanted = effects;
     effects = null;
     HoldfastException stopped = endOperation();
@@ -208,6 +217,30 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       }
     }
     return failure;
+  }
+
+  /** As {@link #takeEffect}. The next operation loads the state anew, in an instance without the earlier caches. */
+  private HoldfastException mended() {
+    List<ActorFact> facts = mending.succeeded() ? mending.result() : List.of();
+    mending = null;
+    loaded = null;
+    instances.forget();
+    try {
+      if (!facts.isEmpty()) {
+        requireReadable(facts.get(0));
+        home.requireRoom(() -> ActorData.weigh(facts.get(0)) > data.stateBytes());
+        commitAll(facts);
+        home.stateIsUnfit(null);
+      }
+      return null;
+    } catch (HoldfastException refused) {
+      return refused;
+    }
+  }
+
+  @Override
+  protected OperationModel ofHost(String operation) {
+    return operation.equals(StateCalls.MEND) ? StateMending.OPERATION : null;
   }
 
   /** @return as {@link RunningOperation#end} */
@@ -302,6 +335,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @param facts a message has no number yet, nor has the {@link OutcomeExpected} that follows it */
   private void commitAll(List<ActorFact> facts) {
     home.store();
+    StateSet before = data.state();
+    long number = StateNumbers.number(home);
     for (int i = 0; i < facts.size(); i++) {
       if (facts.get(i) instanceof MessageSent message) {
         OutcomeExpected expected = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected its ? its : null;
@@ -314,6 +349,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       } else {
         commitTraced(facts.get(i));
       }
+    }
+    if (data.state() == before && StateNumbers.number(home) != number
+        && home.journal().protocol() >= ActorFact.PROTOCOL_OF_NUMBERS) {
+      commit(new StateNumbered(number));
     }
     home.changed();
   }

@@ -66,6 +66,7 @@ final class ActorShard {
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
   private final StallWatch stalls;
+  private final StateReads reads;
   private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
   private final WallClockWatch watch = new WallClockWatch();
   private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
@@ -78,6 +79,20 @@ final class ActorShard {
     this.loop = loop;
     spill = new ActorSpill(this);
     stalls = new StallWatch(loop);
+    reads = new StateReads(this, loop);
+  }
+
+  StateReads reads() {
+    return reads;
+  }
+
+  /** Completes when what was just read is known to be current, and the removals before it are durable. Any thread. */
+  Future<Void> confirmRead() {
+    return ActorTable.on(this, () -> lastRemoval).compose(removed -> removed)
+        .compose(durable -> table.journal().confirmRead()).map(confirmed -> {
+          table.requireOpen();
+          return null;
+        });
   }
 
   StallWatch stalls() {
@@ -96,14 +111,16 @@ final class ActorShard {
 
   void call(Call call) {
     String name = call.target().name();
-    if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
+    if (call.operation().equals(StateCalls.READ)) {
+      reads.read(call);
+    } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
       spill.bring(call);
     } else {
       callInHeap(call);
     }
   }
 
-  private boolean isAway(String name) {
+  boolean isAway(String name) {
     return spill.mayHave(name) && !table.isInHeap(name);
   }
 
@@ -148,7 +165,8 @@ final class ActorShard {
     } else if (call.operation().equals("expire_after")) {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
-    } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)) {
+    } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
+        && !call.operation().equals(StateCalls.MEND)) {
       throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
     } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
@@ -210,6 +228,7 @@ final class ActorShard {
     LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
     actor.usedMs = loop.nowMs();
     loaded.put(cell.name, actor);
+    cell.loaded = actor;
     cell.counts.loaded.incrementAndGet();
     wakeIn(IDLE_MS);
     return actor;
@@ -232,6 +251,7 @@ final class ActorShard {
   }
 
   private void forget(ActorCell cell) {
+    cell.loaded = null;
     if (loaded.remove(cell.name) != null) {
       cell.counts.loaded.decrementAndGet();
     }
@@ -305,6 +325,7 @@ final class ActorShard {
     retry(cell, Map.of());
     cell.count(Summary.NOTHING);
     table.remove(cell);
+    reads.changed(cell.name);
   }
 
   /** The host is short of memory. */
@@ -336,6 +357,7 @@ final class ActorShard {
     }
     List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
     spill.close(reason);
+    reads.close(reason);
     loaded.clear();
     due.clear();
     withoutClass.clear();

@@ -81,6 +81,7 @@ public final class ActorTable {
     this.host = host;
     this.classes = classes;
     journal = host.journal().current();
+    journal.skipNumbers(stored.highestNumber);
     file = stored.file;
     totals = stored.totals;
     counts = totals.byType;
@@ -308,6 +309,24 @@ public final class ActorTable {
     return cell;
   }
 
+  /** Null if it is not in the heap. */
+  ActorCell cell(String name) {
+    return cells.get(name);
+  }
+
+  Iterable<ActorCell> cellsFrom(String name, boolean inclusive) {
+    return cells.tailMap(name, inclusive).values();
+  }
+
+  /** As {@link ActorShard#confirmRead}, for all shards. */
+  Future<?> confirmRead() {
+    return Future.all(shards.stream().map(ActorShard::confirmRead).toList());
+  }
+
+  Loop firstLoop() {
+    return shards.get(0).loop();
+  }
+
   boolean isInHeap(String name) {
     return cells.containsKey(name);
   }
@@ -461,7 +480,7 @@ public final class ActorTable {
     })).toList());
   }
 
-  private static <T> Future<T> on(ActorShard shard, Supplier<T> task) {
+  static <T> Future<T> on(ActorShard shard, Supplier<T> task) {
     return Future.future(done -> shard.loop().run(() -> {
       try {
         done.complete(task.get());

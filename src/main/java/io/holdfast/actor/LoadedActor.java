@@ -151,6 +151,8 @@ final class LoadedActor implements ObjectEnvironment {
   void changed() {
     cell.count(object.summary());
     cell.shard.planReminder(cell);
+    cell.shard.reads().changed(cell.name);
+    journal().skipNumbers(StateNumbers.sum(this));
   }
 
   void failed(String what) {

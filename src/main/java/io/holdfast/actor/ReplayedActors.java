@@ -50,6 +50,8 @@ public final class ReplayedActors {
 
   final ActorFile file;
   final ActorTotals totals = new ActorTotals();
+  /** Of all states. The journal's numbers have not skipped it if version 0.3 has written them. */
+  volatile long highestNumber;
   private final BiPredicate<String, Long> lives;
   private final Supplier<PartitionLayout> layout;
   private final Map<Long, StoredActor> inHeap = new LinkedHashMap<>(); // by incarnation
@@ -106,6 +108,9 @@ public final class ReplayedActors {
       unpacked.add(actor);
     }
     actor.replay(record);
+    long facts = record instanceof Kept kept ? kept.factNumber()
+        : record instanceof StoredRecord.Turn turn ? turn.firstNumber() + turn.facts().size() : 0;
+    highestNumber = Math.max(highestNumber, StateNumbers.bound(record.incarnation(), facts));
     writeIfDue();
   }
 

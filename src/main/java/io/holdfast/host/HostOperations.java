@@ -5,9 +5,12 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.Wait;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -265,6 +268,28 @@ public interface HostOperations {
   @Operation("Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. "
       + "Returns the name of the operation; null if there is none.")
   Future<Optional<String>> abortOperation(String actor);
+
+  @Operation(value = "Returns the last committed state of an actor: {actor, key, number, version, state}. If it has "
+      + "none, 'state' is null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, "
+      + "and returns the latest state then. Waits for no operation, and needs no class. A user needs the permission to "
+      + "watch the actor.", reads = true)
+  Future<StoredState> actorState(String actor, @Default("null") Optional<Long> seen, Wait wait);
+
+  @Operation(value = "Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. "
+      + "Returns at most 'limit' (1 to 1000) for which all conditions of 'where' hold. A condition is text such as "
+      + "total>=100, or a list [path, operator, value]. A page may be short or even empty although 'next' says that "
+      + "more follow; pass that as 'after'. A user gets only the actors that they may watch.", reads = true)
+  Future<StatePage> actorStates(String prefix, @Default("[]") List<Value> where, @Default("\"\"") String after,
+      @Default("100") int limit);
+
+  @Operation("Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of "
+      + "'changes' is text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' "
+      + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state and "
+      + "the reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the "
+      + "actor has no state. A user needs the permission for it on the actor's name.")
+  Future<Void> mendState(String actor, long number, @Default("[]") List<Value> changes,
+      @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,
+      @Default("false") boolean delete);
 
   @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "
       + "changed settings that do need one. Fails with BadArguments, which names all errors, if the settings are "

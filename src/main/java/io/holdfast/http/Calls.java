@@ -89,7 +89,7 @@ final class Calls {
     return text == null ? options.longestCallMs : Math.min(options.longestCallMs, number(TIMEOUT, text));
   }
 
-  private static long number(String name, String text) {
+  static long number(String name, String text) {
     if (!text.matches("\\d{1,18}")) {
       throw new BadArguments("'" + name + "' must be a whole number, not '" + HoldfastException.shortened(text) + "'");
     }

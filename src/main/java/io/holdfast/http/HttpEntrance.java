@@ -57,6 +57,7 @@ public final class HttpEntrance {
   private final SignIns signIns;
   private final Calls calls;
   private final LiveOverview live;
+  private final StateRoutes states;
   private final Health health;
   private final BodyMemory bodies;
   private final Router router;
@@ -76,6 +77,7 @@ public final class HttpEntrance {
     signIns = new SignIns(host, options, requests, limiter);
     calls = new Calls(host, options);
     live = new LiveOverview(host, options, calls);
+    states = new StateRoutes(host, calls);
     health = new Health(host, options.loopMs, hasStarted);
     bodies = new BodyMemory(host.frameMemory(), options.bodyBytes);
     router = routes(onlyHere);
@@ -214,6 +216,9 @@ public final class HttpEntrance {
     routes.get("/api/clients").handler(request -> calls.get(request, "clients"));
     routes.get("/api/objects").handler(request -> calls.get(request, "list"));
     routes.get("/api/objects/:name").handler(calls::describe);
+    routes.get("/api/states").handler(states::search);
+    routes.get("/api/states/:name").handler(states::read);
+    routes.get("/api/states/:name/live").handler(states::follow);
     routes.get("/api/openapi.json").handler(this::describe);
     post(routes, "/api/host/:operation");
     post(routes, "/api/objects/:name/:operation");
@@ -316,6 +321,7 @@ public final class HttpEntrance {
   public void beginStop() {
     health.stopping();
     live.close();
+    states.close();
   }
 
   /** Stops accepting connections, cancels waiting calls and signs everybody out. The host keeps running. */

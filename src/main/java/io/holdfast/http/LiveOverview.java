@@ -67,11 +67,14 @@ final class LiveOverview {
         viewers.remove(viewer);
         return;
       }
-      viewer.response().closeHandler(gone -> viewers.remove(viewer)).exceptionHandler(broken -> { })
-          .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-          .putHeader("X-Accel-Buffering", "no").setChunked(true).write(event(first));
+      asEvents(viewer.response()).closeHandler(gone -> viewers.remove(viewer)).write(event(first));
       context.runOnContext(here -> begin());
     });
+  }
+
+  static HttpServerResponse asEvents(HttpServerResponse response) {
+    return response.exceptionHandler(broken -> { }).putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
+        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store").putHeader("X-Accel-Buffering", "no").setChunked(true);
   }
 
   /** Whether the overview is worked out every second. */
@@ -120,7 +123,7 @@ final class LiveOverview {
         : event("problem", DictValue.of("error", HttpAnswers.details((HoldfastException) overview.cause())));
   }
 
-  private static Buffer event(String name, Value data) {
+  static Buffer event(String name, Value data) {
     return Buffer.buffer("event: " + name + "\ndata: ").appendBytes(ValueJson.toBytes(data)).appendString("\n\n");
   }
 

@@ -58,6 +58,9 @@ final class OpenApi {
     page.read("/api/overview", "overview");
     page.read("/api/clients", "clients");
     page.read("/api/objects", "list");
+    page.read("/api/states", "actor_states");
+    page.state("/api/states/{name}", "application/json", "The last committed state of an actor.");
+    page.state("/api/states/{name}/live", "text/event-stream", "The state of an actor now, and after its changes.");
     SignIns.HOST.operations().forEach(operation -> page.call("/api/host/" + operation.name(), operation.name(),
         List.of(SignIns.HOST), new JsonArray()));
     Map<String, List<TypeModel>> owners = new TreeMap<>();
@@ -85,6 +88,14 @@ final class OpenApi {
         .put("in", "query").put("required", parameter.absent() == null).put("schema", schema(parameter, type))));
     paths.put(path, new JsonObject().put("get", new JsonObject().put("summary", operation.doc())
         .put("parameters", parameters).put("responses", responses(schema(resultType(operation))))));
+  }
+
+  private void state(String path, String format, String summary) {
+    JsonObject schema = schema(resultType(SignIns.HOST.operation("actor_state")));
+    JsonObject responses = responses(schema);
+    responses.getJsonObject("200").put("content", new JsonObject().put(format, new JsonObject().put("schema", schema)));
+    paths.put(path, new JsonObject().put("get", new JsonObject().put("summary", summary)
+        .put("parameters", new JsonArray().add(NAME)).put("responses", responses)));
   }
 
   /** @param having the types that have it */

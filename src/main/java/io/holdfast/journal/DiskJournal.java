@@ -235,6 +235,11 @@ public class DiskJournal implements Journal {
   }
 
   @Override
+  public void skipNumbers(long upTo) {
+    disk.head().skipNumbers(upTo);
+  }
+
+  @Override
   public boolean isWriting() {
     RecordQueue written = queue;
     return written != null && written.isWriting();

@@ -75,6 +75,14 @@ public interface Journal {
    */
   long newNumber();
 
+  /** From now on {@link #newNumber} gives only greater numbers. The next record stores that. */
+  @ApiStatus.Internal
+  default void skipNumbers(long upTo) {
+    for (long given = 0; given < upTo;) {
+      given = newNumber();
+    }
+  }
+
   /** The {@link Protocol} in which records are written. Facts of later ones have to wait. Cheap. */
   default int protocol() {
     return Protocol.OWN.latest();

@@ -9,12 +9,14 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -22,6 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -70,6 +74,34 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
       }
     }
     return conversion.toJava(state);
+  }
+
+  /** The same maps and sets in another state, which may have gained or lost others. */
+  public SortedParts movedTo(Value before, Value after) {
+    if (equals(NONE)) {
+      return NONE;
+    }
+    List<List<Object>> from = paths(before, List.of(), new ArrayList<>());
+    List<List<Object>> to = paths(after, List.of(), new ArrayList<>());
+    Map<List<Object>, Integer> places = new HashMap<>();
+    to.forEach(path -> places.put(path, places.size()));
+    UnaryOperator<List<Integer>> move = own -> own.stream().map(from::get).map(places::get).filter(Objects::nonNull)
+        .sorted().toList();
+    return new SortedParts(move.apply(natural), move.apply(compared));
+  }
+
+  /** Adds the way to each place, in the order of {@link #walk}. */
+  private static List<List<Object>> paths(Value value, List<Object> path, List<List<Object>> all) {
+    BiConsumer<Object, Value> enter = (step, inner) -> paths(inner, List.of(path, step), all);
+    if (value instanceof DictValue || value instanceof ListValue || value instanceof SetValue) {
+      all.add(path);
+    }
+    if (value instanceof DictValue dict) {
+      dict.entries().forEach(enter);
+    } else if (value instanceof ListValue list) {
+      IntStream.range(0, list.items().size()).forEach(index -> enter.accept(index, list.items().get(index)));
+    }
+    return all;
   }
 
   private static <T> T with(Map<Value, Boolean> marks, Supplier<T> conversion) {

@@ -280,6 +280,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       expiry.used();
     }
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
+    common = common == null && object instanceof UserObject<?> user ? user.ofHost(call.operation()) : common;
     return common != null || call.operation().equals(RECEIVED) ? common
         : live.type.model().operation(call.operation()); // which throws
   }

@@ -55,6 +55,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return null;
   }
 
+  /** An operation that the host itself calls, and that the user's class does not have; null if there is none. */
+  protected OperationModel ofHost(String operation) {
+    return null;
+  }
+
   /** The calls that wait for their turn, the next one first. */
   protected final Stream<Queued> queued() {
     return turn().turns().calls();

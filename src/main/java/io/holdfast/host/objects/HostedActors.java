@@ -80,6 +80,11 @@ public final class HostedActors {
     offered.whenKnown(ActorNames.type(call.target().name()), () -> table.call(call));
   }
 
+  /** Sends a call to its actor, at whichever host that runs. */
+  public void route(Call call) {
+    router.get().call(call);
+  }
+
   public ActorClasses classes() {
     return classes;
   }

@@ -90,7 +90,7 @@ public final class OfferedActors {
   }
 
   /** Runs a call of an actor. If its class is unknown, this node may have just started, and reads the dict first. */
-  void whenKnown(String type, Runnable call) {
+  public void whenKnown(String type, Runnable call) {
     if (!held.containsKey(type) && (classes.model(type) != null || directory.decides() && !objects.has(NAME))) {
       call.run();
       return;

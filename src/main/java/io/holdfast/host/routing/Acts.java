@@ -1,5 +1,6 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.StateCalls;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -38,7 +39,8 @@ final class Acts {
     return switch (operation) {
       case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
-      case "retry_messages", "discard_messages", "abort_operation" -> List.of(new Act(operation, actorOf(call)));
+      case "retry_messages", "discard_messages", "abort_operation", "mend_state" ->
+          List.of(new Act(operation, actorOf(call)));
       default -> List.of();
     };
   }
@@ -53,7 +55,7 @@ final class Acts {
 
   private static boolean isAct(String operation) {
     return switch (operation) {
-      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe" -> true;
+      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND -> true;
       default -> false;
     };
   }

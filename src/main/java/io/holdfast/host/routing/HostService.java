@@ -1,7 +1,10 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.access.Permission;
 import io.holdfast.actor.ActorRepair;
 import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.StateCalls.StateMend;
+import io.holdfast.actor.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -39,6 +42,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.Wait;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
@@ -46,6 +50,8 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -82,11 +88,12 @@ public final class HostService implements HostOperations {
   private final Backups backups;
   private final Listing listing;
   private final FailedListing failed;
+  private final StateService states;
   private final Supplier<Stats> stats;
   private final HostOverview overview;
   private final boolean alone; // only this host is asked, as other nodes do it
-  private final long deadlineMs; // of the call that runs
-  private final String session; // of its caller; null if it has none
+  private final Call running; // null if the host itself asks
+  private final long deadlineMs; // of that call
 
   /**
    * @param ids makes unguessable ids
@@ -97,14 +104,14 @@ public final class HostService implements HostOperations {
       Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
-        new Listing(objects, actors, directory, clock), new FailedListing(actors, directory), stats, overview, false,
-        Call.NO_DEADLINE, null);
+        new Listing(objects, actors, directory, clock), new FailedListing(actors, directory),
+        new StateService(actors, directory), stats, overview, false, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
-      FailedListing failed, Supplier<Stats> stats, HostOverview overview, boolean alone, long deadlineMs,
-      String session) {
+      FailedListing failed, StateService states, Supplier<Stats> stats, HostOverview overview, boolean alone,
+      Call running) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -115,23 +122,24 @@ public final class HostService implements HostOperations {
     this.backups = backups;
     this.listing = listing;
     this.failed = failed;
+    this.states = states;
     this.stats = stats;
     this.overview = overview;
     this.alone = alone;
-    this.deadlineMs = deadlineMs;
-    this.session = session;
+    this.running = running;
+    deadlineMs = running == null ? Call.NO_DEADLINE : running.deadlineMs();
   }
 
   /** The same operations for this host alone. */
   HostService alone() {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        stats, overview, true, deadlineMs, session);
+        states, stats, overview, true, running);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        stats, overview, alone, call.deadlineMs(), call.caller().session());
+        states, stats, overview, alone, call);
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -463,7 +471,7 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<EndedSession> endSession(String client) {
-    return overview.end(client, overview.describe(session));
+    return overview.end(client, overview.describe(running == null ? null : running.caller().session()));
   }
 
   // ---------------------------------------------------------------- actors
@@ -487,6 +495,28 @@ public final class HostService implements HostOperations {
   @Override
   public Future<Optional<String>> abortOperation(String actor) {
     return repair(actor, own -> own.abort(actor), "abort_operation", actor);
+  }
+
+  @Override
+  public Future<StoredState> actorState(String actor, Optional<Long> seen, Wait wait) {
+    return states.read(running, actor, new StateRead(seen, wait.millis()));
+  }
+
+  @Override
+  public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
+    return actorStates(prefix, List.of(Permission.ALL), where, after, limit);
+  }
+
+  /** @param patterns of the names that the caller may read */
+  Future<StatePage> actorStates(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
+    requireLimit(limit);
+    return states.search(prefix, patterns, where, after, limit);
+  }
+
+  @Override
+  public Future<Void> mendState(String actor, long number, List<Value> changes, Optional<DictValue> state,
+      Optional<Long> version, boolean delete) {
+    return states.mend(running, actor, new StateMend(number, changes, state, version, delete));
   }
 
   /** @throws BadArguments if no actor can have this name */

@@ -9,9 +9,12 @@ import io.holdfast.host.session.Session;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
+import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -24,6 +27,8 @@ final class UserService implements HostOperations {
   /** The name that stands for creating an anonymous object. A permission covers it with {@code ~*}. */
   static final String ANONYMOUS = "~";
   private static final String HOST = "";
+  /** The operation by which clients watch an object. It shows the states of actors, too. */
+  private static final String WATCH = "facts";
   /** Classes of every Python worker whose objects run functions that callers send. */
   private static final Set<String> RUN_CODE = Set.of("Pool", "Barrier");
 
@@ -176,6 +181,33 @@ final class UserService implements HostOperations {
   @Override
   public Future<Optional<String>> abortOperation(String actor) {
     return host.abortOperation(permitted(actor, "abort_operation"));
+  }
+
+  @Override
+  public Future<StoredState> actorState(String actor, Optional<Long> seen, Wait wait) {
+    if (!user.may(actor, HostService.typeOfActor(actor), WATCH, true)) {
+      throw user.denied(actor, WATCH);
+    }
+    return host.actorState(actor, seen, wait);
+  }
+
+  /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
+  @Override
+  public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
+    List<String> patterns = user.readable(StateService.typeOf(prefix), WATCH);
+    if (StateService.ranges(prefix, patterns).isEmpty()) {
+      throw user.denied(prefix, WATCH);
+    }
+    return host.actorStates(prefix, patterns, where, after, limit);
+  }
+
+  @Override
+  public Future<Void> mendState(String actor, long number, List<Value> changes, Optional<DictValue> state,
+      Optional<Long> version, boolean delete) {
+    if (!user.may(permitted(actor, "mend_state"), ActorNames.type(actor), WATCH, true)) { // errors show the state
+      throw user.denied(actor, WATCH);
+    }
+    return host.mendState(actor, number, changes, state, version, delete);
   }
 
   private String permitted(String actor, String operation) {

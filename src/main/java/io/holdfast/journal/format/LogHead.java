@@ -48,6 +48,12 @@ public final class LogHead {
         : numbers.updateAndGet(last -> last + 1 + Math.floorMod(own.partition - last - 1, own.count));
   }
 
+  public void skipNumbers(long upTo) {
+    if (numbers.get() < upTo) {
+      numbers.accumulateAndGet(upTo, Math::max);
+    }
+  }
+
   /** From now on it gives only numbers that no other partition gives, so that an export can join their logs. */
   public void divide(int partition, PartitionLayout layout) {
     share = new Share(partition, layout.count());

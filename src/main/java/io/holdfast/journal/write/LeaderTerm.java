@@ -113,6 +113,11 @@ public final class LeaderTerm implements Journal, RecordQueue.Submission {
   }
 
   @Override
+  public void skipNumbers(long upTo) {
+    head.skipNumbers(upTo);
+  }
+
+  @Override
   public int protocol() {
     return head.protocol();
   }

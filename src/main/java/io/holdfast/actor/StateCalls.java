@@ -1,0 +1,45 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.JavaValues;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The host reads and mends a state with a call of the actor, which therefore finds its leader, goes on through a
+ * failover and takes effect once as any other does. No class can have operations of these names.
+ */
+@ApiStatus.Internal
+public final class StateCalls {
+  /** Takes a {@link StateRead}. */
+  public static final String READ = "$state";
+  /** Takes a {@link StateMend}. */
+  public static final String MEND = "$mend";
+
+  /** As the host's {@code actor_state}. */
+  public record StateRead(Optional<Long> seen, long waitMs) {
+  }
+
+  /** As the host's {@code mend_state}. */
+  public record StateMend(long number, List<Value> changes, Optional<DictValue> state, Optional<Long> version,
+      boolean delete) {
+  }
+
+  private StateCalls() {
+  }
+
+  static <T> T argument(Call call, Class<T> type) {
+    if (call.arguments().size() == 1 && call.arguments().value(0) instanceof DictValue given) {
+      try {
+        return JavaValues.toJava(given, type);
+      } catch (IllegalArgumentException unfit) {
+        throw new BadArguments(call + " is malformed: " + unfit.getMessage());
+      }
+    }
+    throw new BadArguments("only the host calls " + call + "; call its actor_state or mend_state");
+  }
+}

@@ -1,0 +1,101 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.SortedStateSet;
+import io.holdfast.actor.ActorFact.StateNumbered;
+import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Broken;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.ActorNames;
+import io.holdfast.overview.StoredState;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Reads the state of an actor with its number, whether the actor is loaded or packed.
+ *
+ * <p>The number is computed from what every version has stored: the incarnation, plus the count of facts, plus the
+ * messages in the outbox. No fact lowers that sum, and the delivery of a message leaves it as it is. Before other facts
+ * would give an unchanged state another number, a {@link StateNumbered} holds it. The journal's numbers skip each sum,
+ * so the next actor of the name begins above it.
+ */
+final class StateNumbers {
+  private static final byte[] STATE = beginning("state_set");
+  private static final byte[] SORTED_STATE = beginning("sorted_state_set");
+  private static final byte[] NUMBERED = beginning("state_numbered");
+  private static final byte[] MESSAGE = beginning("message_sent");
+
+  /** @param state null if there is none @param bytes about how large it is */
+  record NumberedState(long number, StateSet state, long bytes) {
+    static final NumberedState NONE = new NumberedState(0, null, 0);
+
+    StoredState shown(String actor) {
+      String key = actor.indexOf('%') < 0 ? actor.substring(actor.indexOf('/') + 1) : ActorNames.key(actor);
+      return new StoredState(actor, key, number, state == null ? 0 : state.version(),
+          Optional.ofNullable(state).map(StateSet::state));
+    }
+  }
+
+  private StateNumbers() {
+  }
+
+  private static byte[] beginning(String fact) {
+    return ("[\"" + fact + "\"").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** The number that a state would have if the latest fact had set it. */
+  static long sum(LoadedActor actor) {
+    return actor.cell.incarnation + actor.runtime.factNumber() + actor.object().data().outbox().size();
+  }
+
+  /** No state of an actor with so many facts has a higher number. */
+  static long bound(long incarnation, long facts) {
+    return incarnation + 2 * facts;
+  }
+
+  /** 0 if it has no state. */
+  static long number(LoadedActor actor) {
+    ActorData data = actor.object().data();
+    return data.state() == null ? 0 : data.numbered() != null ? data.numbered().number() : sum(actor);
+  }
+
+  /** @throws HoldfastException if the actor is broken */
+  static NumberedState read(LoadedActor actor) {
+    if (actor.runtime.whyEnded() != null) {
+      throw actor.runtime.whyEnded();
+    }
+    return new NumberedState(number(actor), actor.object().data().state(), actor.object().data().stateBytes());
+  }
+
+  /** Decodes only the facts that it needs. @throws HoldfastException if the actor is broken */
+  static NumberedState read(Captured packed) {
+    if (packed.facts() == null) {
+      throw new Broken("a fact of '" + packed.made().object() + "' in the journal cannot be applied, so its state "
+          + "cannot be read; drop that actor");
+    }
+    byte[] state = null;
+    long held = 0;
+    long sum = packed.made().incarnation() + packed.factNumber();
+    for (Object each : packed.facts()) {
+      byte[] fact = (byte[]) each;
+      if (begins(fact, STATE) || begins(fact, SORTED_STATE)) {
+        state = fact;
+      } else if (begins(fact, NUMBERED)) {
+        held = ((StateNumbered) ActorObject.STORED.facts().decode(fact)).number();
+      } else if (begins(fact, MESSAGE)) {
+        sum++;
+      }
+    }
+    if (state == null) {
+      return NumberedState.NONE;
+    }
+    Object fact = ActorObject.STORED.facts().decode(state);
+    return new NumberedState(held != 0 ? held : sum,
+        fact instanceof SortedStateSet sorted ? sorted.forWatchers() : (StateSet) fact, state.length);
+  }
+
+  private static boolean begins(byte[] fact, byte[] beginning) {
+    return fact.length > beginning.length && Arrays.equals(fact, 0, beginning.length, beginning, 0, beginning.length);
+  }
+}

@@ -1,0 +1,178 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.StateNumbers.NumberedState;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.Call;
+import io.holdfast.model.JavaValues;
+import io.holdfast.object.Clock;
+import io.holdfast.object.Loop;
+import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The reads of states in one {@link ActorShard}, and those that wait for another state. They pass the actor's turns,
+ * and leave it where it is: loaded, packed or on disk. Runs on the shard's loop.
+ */
+final class StateReads {
+  static final int MOST_WAITING = 65_536;
+
+  /** A read that is not answered yet. */
+  private static final class Reader {
+    private final Call call;
+    private Long seen; // the number that it does not want; null if any will do
+    private Clock.Timer timer; // null for none
+
+    Reader(Call call, Long seen) {
+      this.call = call;
+      this.seen = seen;
+    }
+  }
+
+  private final ActorShard shard;
+  private final Loop loop;
+  private final Map<String, Set<Reader>> readers = new LinkedHashMap<>();
+  private final Set<String> changed = new HashSet<>(); // whose readers are about to be served
+  private int count;
+
+  StateReads(ActorShard shard, Loop loop) {
+    this.shard = shard;
+    this.loop = loop;
+  }
+
+  void read(Call call) {
+    StateCalls.StateRead asked;
+    try {
+      shard.table().requireOpen();
+      asked = StateCalls.argument(call, StateCalls.StateRead.class);
+      if (count >= MOST_WAITING) {
+        throw new Unavailable(MOST_WAITING + " calls wait for states on this event loop, the limit; try again later");
+      }
+    } catch (HoldfastException refused) {
+      call.fail(refused);
+      return;
+    }
+    Reader reader = new Reader(call, asked.waitMs() > 0 ? asked.seen().orElse(null) : null);
+    readers.computeIfAbsent(call.target().name(), first -> new LinkedHashSet<>()).add(reader);
+    count++;
+    call.onCancel(() -> loop.run(() -> end(reader, null, new Cancelled("the read of a state was cancelled"))));
+    long endMs = Call.deadlineAfter(loop.nowMs(), asked.waitMs());
+    if (reader.seen != null && endMs < call.deadlineMs()) {
+      reader.timer = loop.after(asked.waitMs(), () -> {
+        reader.seen = null;
+        keepDeadline(reader);
+        serve(call.target().name(), List.of(reader));
+      });
+    } else {
+      keepDeadline(reader);
+    }
+    serve(call.target().name(), List.of(reader));
+  }
+
+  private void keepDeadline(Reader reader) {
+    Call call = reader.call;
+    if (call.deadlineMs() != Call.NO_DEADLINE) {
+      reader.timer = loop.after(Math.max(1, call.deadlineMs() - loop.nowMs()), () -> end(reader, null,
+          new Timeout("the deadline passed before '" + call.target().name() + "' had a state to give")));
+    }
+  }
+
+  /** The state of the actor may be another when the present turn is over. */
+  void changed(String name) {
+    if (count > 0 && readers.containsKey(name) && changed.add(name)) {
+      loop.run(() -> {
+        changed.remove(name);
+        if (readers.containsKey(name)) {
+          serve(name, List.copyOf(readers.get(name)));
+        }
+      });
+    }
+  }
+
+  private void serve(String name, List<Reader> asking) {
+    ActorTable table = shard.table();
+    ActorCell cell = table.cell(name);
+    Future<NumberedState> found = cell != null ? look(cell).map(Supplier::get)
+        : !shard.isAway(name) ? Future.succeededFuture(NumberedState.NONE)
+        : table.file().soon(() -> onDisk(table.file(), name)).recover(e -> Future.failedFuture(table.unreadable(e)));
+    found.compose(state -> shard.confirmRead().map(state))
+        .onComplete(done -> loop.run(() -> answer(name, asking, done)));
+  }
+
+  /** Blocks. */
+  static NumberedState onDisk(ActorFile file, String name) {
+    List<IdleActor> found = file.find(name);
+    return found.isEmpty() ? NumberedState.NONE : StateNumbers.read(found.get(0).state());
+  }
+
+  /**
+   * The present state of an actor that is in the heap, or has just left it. Call it on the actor's loop.
+   *
+   * @return completes when that state is durable. The supplier decodes it, on any thread
+   */
+  static Future<Supplier<NumberedState>> look(ActorCell cell) {
+    Captured packed = cell.isRemoved ? null : cell.idle;
+    if (cell.loaded == null) {
+      return Future.succeededFuture(() -> packed == null ? NumberedState.NONE : StateNumbers.read(packed));
+    }
+    try {
+      NumberedState state = StateNumbers.read(cell.loaded);
+      Supplier<NumberedState> known = () -> state;
+      return cell.loaded.runtime.lastKept().map(known);
+    } catch (HoldfastException broken) {
+      return Future.failedFuture(broken);
+    }
+  }
+
+  private void answer(String name, List<Reader> asking, AsyncResult<NumberedState> found) {
+    Value shown = null;
+    for (Reader reader : asking) {
+      if (found.failed()) {
+        end(reader, null, failure(found.cause()));
+      } else if (reader.seen == null || reader.seen != found.result().number()) {
+        shown = shown != null ? shown : JavaValues.toValue(found.result().shown(name));
+        end(reader, shown, null);
+      }
+    }
+  }
+
+  /** A read has no effect, so the caller may always repeat it. */
+  static HoldfastException failure(Throwable why) {
+    return why instanceof HoldfastException known && !(why instanceof HoldfastException.Unknown) ? known
+        : new Unavailable("the state could not be read: " + why.getMessage() + "; try again");
+  }
+
+  private void end(Reader reader, Value result, HoldfastException failure) {
+    Set<Reader> ofActor = readers.get(reader.call.target().name());
+    if (ofActor == null || !ofActor.remove(reader)) {
+      return;
+    } else if (ofActor.isEmpty()) {
+      readers.remove(reader.call.target().name());
+    }
+    count--;
+    if (reader.timer != null) {
+      reader.timer.stop();
+    }
+    if (failure == null) {
+      reader.call.succeed(result);
+    } else {
+      reader.call.fail(failure);
+    }
+  }
+
+  /** In a cluster, the calls go on at the next leader. */
+  void close(HoldfastException reason) {
+    readers.values().stream().flatMap(Set::stream).toList().forEach(reader -> end(reader, null, reason));
+  }
+}

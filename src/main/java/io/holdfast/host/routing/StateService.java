@@ -1,0 +1,172 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.actor.StateCalls;
+import io.holdfast.actor.StateCalls.StateMend;
+import io.holdfast.actor.StateCalls.StateRead;
+import io.holdfast.actor.StateSearch;
+import io.holdfast.actor.StateSearch.FoundStates;
+import io.holdfast.actor.StateSearch.StateQuery;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.error.HoldfastException.WrongType;
+import io.holdfast.host.link.Message;
+import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.HostedActors;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.Names;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads, searches and mends the states of actors, wherever they run. A search goes through one partition after the
+ * other. Its cursor says where it is, so the host keeps nothing for it, and any host can go on with it. Thread-safe.
+ */
+final class StateService {
+  /** Pages that this host reads, or has yet to. */
+  static final int MOST_PAGES = 64;
+  private static final int READS_THROUGH_FAILOVERS = 3;
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
+  private static final String TOO_OLD = "a leader has version 0.3, which cannot show or mend states; upgrade it";
+
+  /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
+  @Message.Topic("actors.states")
+  private record SearchStates(Value query) implements Message<Value> {
+  }
+
+  private final HostedActors actors;
+  private final Directory directory;
+  private final AtomicInteger pages = new AtomicInteger();
+
+  StateService(HostedActors actors, Directory directory) {
+    this.actors = actors;
+    this.directory = directory;
+    directory.answerAsLeader(SearchStates.class, partition -> (from, said) ->
+        here(partition, JavaValues.toJava(said.query, StateQuery.class)).map(JavaValues::toValue));
+  }
+
+  // ---------------------------------------------------------------- one actor
+
+  Future<StoredState> read(Call asked, String actor, StateRead read) {
+    return read(asked, actor, read, READS_THROUGH_FAILOVERS).map(state -> JavaValues.toJava(state, StoredState.class));
+  }
+
+  private Future<Value> read(Call asked, String actor, StateRead read, int tries) {
+    return call(asked, Caller.anonymous(), actor, StateCalls.READ, read).recover(e -> !(e instanceof Unknown)
+        ? Future.failedFuture(e) : tries > 1 ? read(asked, actor, read, tries - 1)
+        : Future.failedFuture(HoldfastException.ofCallNotMade(e)));
+  }
+
+  /** It has the caller's request id, so the actor recognises a repeat. */
+  Future<Void> mend(Call asked, String actor, StateMend mend) {
+    return call(asked, asked.caller(), actor, StateCalls.MEND, mend).mapEmpty();
+  }
+
+  private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {
+    HostService.typeOfActor(actor);
+    ActorNames.key(actor);
+    PromisedCall call = PromisedCall.inPlaceOf(asked, new CallData(CallTarget.of(actor), operation,
+        Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
+        asked.data().trace()));
+    actors.route(call);
+    return call.answer().recover(e -> Future.failedFuture(!(e instanceof NoSuchOperation) ? e
+        : e.getMessage().startsWith(ActorNames.type(actor) + " ") && actors.reserves(actor) && !directory.isAlone()
+            ? new Unavailable(TOO_OLD)
+            : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations")));
+  }
+
+  // ---------------------------------------------------------------- searches
+
+  /** @throws BadArguments unless names of actors can begin so */
+  static String typeOf(String prefix) {
+    String type = prefix.contains("/") ? ActorNames.type(prefix) : prefix;
+    if (!ActorNames.TYPE.matcher(type).matches() || prefix.length() > Names.MAX_LENGTH || prefix.contains("*")) {
+      throw new BadArguments("the names of no actors begin with '" + HoldfastException.shortened(prefix) + "'; write "
+          + "TYPE/, and if you like the beginning of the keys, without a star");
+    }
+    return type;
+  }
+
+  /** The names that have the prefix and match one of the patterns, as {@link StateQuery#names} takes them. */
+  static List<String> ranges(String prefix, List<String> patterns) {
+    String wanted = prefix.contains("/") ? prefix : prefix + "/";
+    TreeMap<String, Boolean> isOpen = new TreeMap<>();
+    for (String pattern : patterns) {
+      boolean open = pattern.endsWith("*");
+      String beginning = open ? pattern.substring(0, pattern.length() - 1) : pattern;
+      if (beginning.startsWith(wanted) || open && wanted.startsWith(beginning)) {
+        isOpen.merge(beginning.length() > wanted.length() ? beginning : wanted, open, Boolean::logicalOr);
+      }
+    }
+    List<String> ranges = new ArrayList<>();
+    String covering = null;
+    for (String beginning : isOpen.keySet()) {
+      if (covering == null || !beginning.startsWith(covering)) {
+        covering = isOpen.get(beginning) ? beginning : null;
+        ranges.add(covering == null ? beginning : beginning + "*");
+      }
+    }
+    return ranges;
+  }
+
+  /** @param patterns of the names that the caller may read */
+  Future<StatePage> search(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
+    String type = typeOf(prefix);
+    StateSearch.requireWellFormed(where);
+    Matcher cursor = CURSOR.matcher(after.isEmpty() ? "0:" : after);
+    if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
+      throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
+    }
+    return search(Integer.parseInt(cursor.group(1)),
+        new StateQuery(type, ranges(prefix, patterns), where, cursor.group(2), limit, after.isEmpty(), false));
+  }
+
+  private Future<StatePage> search(int partition, StateQuery asked) {
+    boolean isLast = partition == directory.partitions() - 1 || !directory.layout().spreadsActor(asked.type() + "/");
+    Value query = JavaValues.toValue(new StateQuery(asked.type(), asked.names(), asked.where(), asked.after(),
+        asked.limit(), asked.checks(), isLast));
+    return directory.askLeader(partition, new SearchStates(query)).recover(e -> Future.failedFuture(
+        e instanceof NoSuchOperation ? new Unavailable(TOO_OLD) : HoldfastException.ofCallNotMade(e))).compose(said -> {
+          FoundStates found = JavaValues.toJava(said, FoundStates.class);
+          StatePage page = found.page();
+          if (page.next().isPresent() || isLast) {
+            return Future.succeededFuture(new StatePage(page.states(), page.next().map(at -> partition + ":" + at)));
+          }
+          return !page.states().isEmpty()
+              ? Future.succeededFuture(new StatePage(page.states(), Optional.of(partition + 1 + ":")))
+              : search(partition + 1, new StateQuery(asked.type(), asked.names(), asked.where(), "", asked.limit(),
+                  asked.checks() && !found.hasChecked(), false));
+        });
+  }
+
+  private Future<FoundStates> here(int partition, StateQuery query) {
+    return actors.tableOf(partition).map(table -> {
+      if (pages.incrementAndGet() > MOST_PAGES) {
+        pages.decrementAndGet();
+        return Future.<FoundStates>failedFuture(new Unavailable(MOST_PAGES + " searches wait at this host, the limit; "
+            + "try again later"));
+      }
+      return Future.<Void>future(known -> actors.offered().whenKnown(query.type(), known::complete))
+          .compose(known -> StateSearch.page(table, query)).andThen(done -> pages.decrementAndGet());
+    }).orElseGet(() -> Future.failedFuture(NodeLink.ELSEWHERE));
+  }
+}

@@ -1,0 +1,117 @@
+package io.holdfast.http;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Host;
+import io.holdfast.model.Arguments;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The states of actors: one, a page of a search, and one with its changes as server-sent events. Thread-safe. */
+final class StateRoutes {
+  private static final String READ = "actor_state";
+  /** After so long without a change, a comment shows proxies and the client that the stream lives. */
+  private static final long QUIET_MS = 15_000;
+  private static final long RETRY_MS = 500;
+  /** An HTTP/2 connection can have many streams, so the limit for connections is none for these. */
+  private static final int MOST_STREAMS = 10_000;
+
+  private final Host host;
+  private final Calls calls;
+  private final Set<HttpServerResponse> streams = ConcurrentHashMap.newKeySet();
+
+  StateRoutes(Host host, Calls calls) {
+    this.host = host;
+    this.calls = calls;
+  }
+
+  void read(RoutingContext request) {
+    answer(request, READ, Arguments.positional(Value.of(request.pathParam("name"))));
+  }
+
+  void search(RoutingContext request) {
+    Map<String, Value> arguments = new LinkedHashMap<>();
+    request.queryParams().forEach((name, text) ->
+        arguments.put(name, name.equals("limit") ? Value.of(Calls.number(name, text)) : Value.of(text)));
+    arguments.remove("timeout");
+    arguments.put("where", Value.from(request.queryParams().getAll("where")));
+    answer(request, "actor_states", Arguments.named(arguments));
+  }
+
+  private void answer(RoutingContext request, String operation, Arguments arguments) {
+    calls.call(request, "", operation, arguments).answer().onSuccess(result -> HttpAnswers.json(request, 200, result))
+        .onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
+  }
+
+  /** Each event is the answer to a call of the user, so a permission that is taken away ends the stream. */
+  void follow(RoutingContext request) {
+    if (streams.size() >= MOST_STREAMS) {
+      throw new Unavailable("this host sends states to " + MOST_STREAMS + " clients, its limit; try again later");
+    } else if (request.request().headers().contains(Calls.NUMBER)) {
+      throw new BadArguments("a stream is no single call; leave " + Calls.NUMBER + " out");
+    }
+    streams.add(request.response());
+    request.addEndHandler(over -> streams.remove(request.response()));
+    ask(request, Value.none());
+  }
+
+  private void ask(RoutingContext request, Value seen) {
+    HttpServerResponse response = request.response();
+    if (response.closed() || response.ended()) {
+      return;
+    } else if (request.<SignedIn>get(HttpEntrance.SIGNED_IN).isOver()) {
+      response.end();
+      return;
+    }
+    calls.call(request, "", READ, Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS)))
+        .answer().onSuccess(state -> {
+          Value number = ((DictValue) state).get("number");
+          // The next call waits for the write: a slow client skips states, and takes no memory.
+          write(response, number.equals(seen) ? Buffer.buffer(":\n\n") : LiveOverview.event("message", state))
+              .onSuccess(written -> ask(request, number));
+        }).onFailure(e -> failed(request, seen, (HoldfastException) e));
+  }
+
+  private void failed(RoutingContext request, Value seen, HoldfastException error) {
+    if (error instanceof Unavailable || error instanceof Unknown || error instanceof Timeout) {
+      write(request.response(), Buffer.buffer(":\n\n"))
+          .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, seen)));
+    } else if (!request.response().isChunked()) {
+      HttpAnswers.error(request, error);
+    } else {
+      write(request.response(), LiveOverview.event("problem", DictValue.of("error", HttpAnswers.details(error))))
+          .onSuccess(written -> end(request.response()));
+    }
+  }
+
+  private static Future<Void> write(HttpServerResponse response, Buffer event) {
+    synchronized (response) {
+      return response.closed() || response.ended() ? Future.failedFuture("the stream has ended")
+          : (response.isChunked() ? response : LiveOverview.asEvents(response)).write(event);
+    }
+  }
+
+  private static void end(HttpServerResponse response) {
+    synchronized (response) {
+      if (!response.closed() && !response.ended()) {
+        (response.isChunked() ? response : LiveOverview.asEvents(response)).end();
+      }
+    }
+  }
+
+  /** Ends all streams. Browsers begin them again, at this host or another. */
+  void close() {
+    streams.forEach(StateRoutes::end);
+  }
+}
