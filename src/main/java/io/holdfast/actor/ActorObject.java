@@ -228,6 +228,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     try {
       if (!facts.isEmpty()) {
         requireReadable(facts.get(0));
+        requireRoom(new Effects(data), facts, 1);
         home.requireRoom(() -> ActorData.weigh(facts.get(0)) > data.stateBytes());
         commitAll(facts);
         home.stateIsUnfit(null);
@@ -269,9 +270,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         requireReceivable(operation);
         facts.forEach(this::requireReadable);
         if (operation.name().equals(WorkerTurn.REFUSED)) {
-          requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
+          requireRoom(wanted, facts, OUTBOXES_FOR_REFUSALS);
         } else {
-          requireRoom(wanted, runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
+          requireRoom(wanted, facts, runsMessage() ? OUTBOXES_FOR_MESSAGES : 1);
           home.requireRoom(() -> wanted.grows(facts));
         }
         commitEffects(facts);
@@ -284,7 +285,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   }
 
   /** @param outboxes how many it may fill */
-  private void requireRoom(Effects wanted, int outboxes) {
+  private void requireRoom(Effects wanted, List<ActorFact> facts, int outboxes) {
+    wanted.reserveFor(StateChanges.causedBy(facts, home));
     wanted.requireRoomForFailures(home.name());
     ActorData.Load all = new ActorData.Load(data.outbox().size(), data.outboxBytes());
     Predicate<ActorData.Load> hasRoom = beside -> wanted.hasRoomInOutbox(home.name(), beside, outboxes);
@@ -350,16 +352,36 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         commitTraced(facts.get(i));
       }
     }
-    if (data.state() == before && StateNumbers.number(home) != number
-        && home.journal().protocol() >= ActorFact.PROTOCOL_OF_NUMBERS) {
-      commit(new StateNumbered(number));
+    if (data.state() == before) {
+      if (StateNumbers.number(home) != number) {
+        holdNumber(number);
+      }
+    } else if (StateChanges.queueOf(home) != null) {
+      sendChange();
     }
     home.changed();
   }
 
+  /** The message has the number that the state has with it: it adds its facts, and one to the outbox. */
+  private void sendChange() {
+    long number = StateNumbers.sum(home) + (keepsTrace() ? 3 : 2);
+    commitTraced(home.send(new MessageSent(0, StateChanges.call(home, number, data.state()), false), null, trace));
+    holdNumber(number); // also against the tokens of guarded calls, whose facts do not come here
+  }
+
+  private void holdNumber(long number) {
+    if (data.state() != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_NUMBERS) {
+      commit(new StateNumbered(number));
+    }
+  }
+
+  private boolean keepsTrace() {
+    return trace != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES;
+  }
+
   private void commitTraced(ActorFact fact) {
     commit(fact);
-    if (trace != null && carriesTrace(fact) && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES) {
+    if (keepsTrace() && carriesTrace(fact)) {
       commit(new Traced(ActorTraces.idOf(fact), trace.parent(), trace.state()));
     }
   }
@@ -422,6 +444,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     } else if (message.call().op().equals(WorkerTurn.REFUSED)) {
       unhandled = Refusal.inNotice(message.call(), refusal);
       expected = Refusal.expectedIn(message);
+    } else if (StateChanges.isOne(message.call(), home.name(), home.code())) {
+      unhandled = Refusal.of(message, refusal);
     } else {
       Actor<?> actor;
       try {
@@ -499,7 +523,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
           actor.refused(refusal.call(), error);
           facts = wanted.facts(home.journal().protocol());
           facts.forEach(this::requireReadable);
-          requireRoom(wanted, OUTBOXES_FOR_REFUSALS);
+          requireRoom(wanted, facts, OUTBOXES_FOR_REFUSALS);
         }
       } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
         return thrown == error ? refusal : refusal.then(Failures.of(thrown));
@@ -533,7 +557,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   void retry(List<MessageFailed> failed) {
     List<ActorFact> again = new ArrayList<>();
     for (MessageFailed one : failed) {
-      again.add(Effects.message(one.call(), one.toActor()));
+      again.add(Effects.message(one.call(), one.toActor(), StateChanges.MOST_BYTES));
       Optional.ofNullable(data.outcomes().of(one.number())).ifPresent(again::add);
     }
     discard(failed, List.of(), List.of());

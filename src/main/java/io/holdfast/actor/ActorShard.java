@@ -178,6 +178,9 @@ final class ActorShard {
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
           + "answer, so it was not run. Use a new number for each call");
     }
+    if (call.operation().equals("drop")) {
+      StateChanges.requireMayDrop(actor);
+    }
     if (call.sender() instanceof Sender.OtherOutbox) {
       requireMessageFits(call, actor, common);
     }

@@ -53,14 +53,15 @@ class Attempt extends PromisedCall {
   }
 
   private static String holder(MessageRelay.Message sent, ActorCell from) {
-    String waits = sent.fact.toActor() && !handlesRefusal(sent.expected, from) ? TO_ACTOR : "";
+    String waits = sent.fact.toActor() && !handlesRefusal(sent.fact, sent.expected, from) ? TO_ACTOR : "";
     return sent.expected != null && sent.expected.then().filter(Continuation::takesOutcome).isPresent()
         ? waits + RequestResults.WANTED : waits;
   }
 
-  private static boolean handlesRefusal(OutcomeExpected expected, ActorCell from) {
+  private static boolean handlesRefusal(MessageSent message, OutcomeExpected expected, ActorCell from) {
     ActorClass code = from.shard.table().classes().find(from.counts.type);
-    return expected != null && expected.orElse().isPresent() || code != null && code.handlesRefusals();
+    return expected != null && expected.orElse().isPresent()
+        || code != null && code.handlesRefusals() && !StateChanges.isOne(message.call(), from.name, code);
   }
 
   /** Whether the call is a message that waits for a class that can read its arguments. */
@@ -124,6 +125,7 @@ class Attempt extends PromisedCall {
   private boolean waitsForObject() {
     boolean isMissing = answer().cause() instanceof NoSuchObject // another partition wraps one of the target's code
         && (leavesPartition() || !hasFoundOperation && !madeFacts());
-    return isMissing && mayWaitForObject && !Names.isAnonymous(target().name()) && !handlesRefusal(expected, from);
+    return isMissing && mayWaitForObject && !Names.isAnonymous(target().name())
+        && !handlesRefusal(message, expected, from);
   }
 }

@@ -108,7 +108,7 @@ final class Effects {
 
   private Outgoing add(ObjectCall call, boolean toActor) {
     Arguments.of(call.args());
-    Outgoing outgoing = new Outgoing(message(call, toActor));
+    Outgoing outgoing = new Outgoing(message(call, toActor, MOST_CALL_BYTES));
     messages.add(outgoing);
     return outgoing;
   }
@@ -135,8 +135,15 @@ final class Effects {
   }
 
   /** Without its number. @throws HoldfastException if the journal could not write it */
-  static MessageSent message(ObjectCall call, boolean toActor) {
-    return storable(new MessageSent(0, call, toActor), call);
+  static MessageSent message(ObjectCall call, boolean toActor, int mostBytes) {
+    return storable(new MessageSent(0, call, toActor), call, mostBytes);
+  }
+
+  /** After {@link #facts}: counts a message that the host will add to them. @param change null for none */
+  void reserveFor(ObjectCall change) {
+    if (change != null) {
+      messages.add(new Outgoing(message(change, false, StateChanges.MOST_BYTES)));
+    }
   }
 
   void remindEvery(String name, long atMs, long everyMs, ObjectCall call) {
@@ -153,7 +160,8 @@ final class Effects {
     } else if (atMs > LATEST_MS) {
       throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
     }
-    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call));
+    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call,
+        MOST_CALL_BYTES));
   }
 
   /** Null if there is none. */
@@ -183,7 +191,7 @@ final class Effects {
   }
 
   /** What the journal cannot write would break the actor, so it is tried here. */
-  private static <F extends ActorFact> F storable(F fact, ObjectCall call) {
+  private static <F extends ActorFact> F storable(F fact, ObjectCall call, int mostBytes) {
     long bytes = ActorData.weigh(fact);
     try {
       bytes = bytes > MOST_OUTBOX_BYTES ? bytes : ActorObject.STORED.facts().encode(fact).length;
@@ -191,7 +199,7 @@ final class Effects {
       throw new BadArguments("the arguments for " + call.object() + "." + call.op() + " cannot be kept: "
           + e.getMessage());
     }
-    if (bytes > MOST_CALL_BYTES) {
+    if (bytes > mostBytes) {
       throw new TooLarge("the call of " + call.object() + "." + call.op() + " has " + bytes + " bytes, and the limit "
           + "for a message or a reminder is " + MOST_CALL_BYTES + "; keep large data in a dict, and pass its key");
     }

@@ -1,0 +1,74 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.MessageSent;
+import io.holdfast.actor.ActorFact.SortedStateSet;
+import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.actor.StateNumbers.NumberedState;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ChangesTo;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateModel;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.Value;
+import java.util.List;
+
+/** The messages of {@link ChangesTo}. They are plain ones, so hosts of version 0.3 keep and deliver them, too. */
+final class StateChanges {
+  /** The largest state has room in it, beside the names. */
+  static final int MOST_BYTES = StateModel.MOST_BYTES + (16 << 10);
+  private static final String PUT = "put";
+
+  private StateChanges() {
+  }
+
+  /** Null if the actor's changes go nowhere. */
+  static String queueOf(LoadedActor actor) {
+    return actor.code() == null ? null : actor.code().changesTo();
+  }
+
+  /** @param state null after a deletion */
+  static ObjectCall call(LoadedActor actor, long number, StateSet state) {
+    return new ObjectCall(queueOf(actor), PUT,
+        Value.list(JavaValues.toValue(new NumberedState(number, state, 0).shown(actor.name()))));
+  }
+
+  /** The call that these facts will cause, without its number; null for none. */
+  static ObjectCall causedBy(List<ActorFact> facts, LoadedActor actor) {
+    if (queueOf(actor) == null) {
+      return null;
+    }
+    StateSet before = actor.object().data().state();
+    StateSet after = before;
+    for (ActorFact fact : facts) {
+      after = fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers()
+          : fact instanceof Deleted ? null : after;
+    }
+    return after == before ? null : call(actor, 0, after);
+  }
+
+  /**
+   * Whether the call is a change of this actor. Its class never hears of a refusal: if it changed the state then, that
+   * change would be refused, too, without end.
+   *
+   * @param code null if no class is deployed
+   */
+  static boolean isOne(ObjectCall call, String actor, ActorClass code) {
+    return code != null && call.object().equals(code.changesTo()) && call.op().equals(PUT)
+        && call.args() instanceof ListValue args && args.items().size() == 1
+        && args.items().get(0) instanceof DictValue item && Value.of(actor).equals(item.get("actor"))
+        && item.get("number") != null;
+  }
+
+  /** A drop takes the outbox with it, so the consumer would keep the actor for ever. */
+  static void requireMayDrop(LoadedActor actor) {
+    ActorData data = actor.object().data();
+    if (queueOf(actor) != null && actor.runtime.whyEnded() == null && (data.state() != null || data.outbox().stream()
+        .map(MessageSent::call).anyMatch(call -> isOne(call, actor.name(), actor.code())))) {
+      throw new BadArguments("'" + actor.name() + "' sends its changes to '" + queueOf(actor) + "', which would not "
+          + "hear of a drop. Delete its state with 'holdfast state NAME --delete', and drop it when that has arrived");
+    }
+  }
+}
