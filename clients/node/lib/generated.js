@@ -399,6 +399,8 @@ exports.TYPES = {
   },
   host: {
     abort_operation: 'actor',
+    actor_state: 'actor seen wait',
+    actor_states: 'prefix where after limit',
     backup: '',
     backup_read: 'id from',
     batch: 'calls',
@@ -414,6 +416,7 @@ exports.TYPES = {
     failed_messages: 'prefix after limit',
     find: 'name',
     list: 'prefix type after limit',
+    mend_state: 'actor number changes state version delete',
     overview: '',
     partitions: '',
     reload: '',

@@ -11,6 +11,7 @@ import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
 import io.holdfast.cli.commands.OptionsCommand;
 import io.holdfast.cli.commands.ReloadCommand;
+import io.holdfast.cli.commands.StateCommand;
 import io.holdfast.cli.commands.StatsCommand;
 import io.holdfast.cli.commands.TopCommand;
 import io.holdfast.cli.commands.UsersCommand;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Command;
     })
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
-      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
+      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class, StateCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class, ReloadCommand.class,
       WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class, DemoCommand.class,
       CompletionCommand.class);

@@ -228,7 +228,7 @@ final class CallMaker {
   }
 
   /** A call that is not numbered: when it is lost with its connection its maker makes another. */
-  Call newCall(CallTarget target, String operation, Arguments arguments, Promise<Object> promise) {
+  ClientCall newCall(CallTarget target, String operation, Arguments arguments, Promise<Object> promise) {
     Caller caller = new Caller(path.session(), "", Call.NOT_REPEATED, 0);
     return new ClientCall(new CallData(target, operation, arguments, caller, Call.NO_DEADLINE, null, null), this,
         CallRequest.plain(operation, arguments, false, caller, Call.NO_DEADLINE, null, null, promise), true);

@@ -20,8 +20,8 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
-import io.holdfast.types.TypeOptions;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.types.TypeOptions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -43,7 +43,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -101,6 +103,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final Caller unnamed; // the holder of calls without a proxy
   private final Reference hostReference = referenceTo(new RefValue("", "host", 0));
   private final HostOperations host;
+  private final StateClient states;
 
   private SharedObjects(Vertx vertx, CallPath path, CallMaker calls, AtomicLong holders, CallTerms terms) {
     this.vertx = vertx;
@@ -110,6 +113,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     this.terms = terms;
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(TypeModel.of(HostOperations.class), hostReference);
+    states = new StateClient(vertx, calls, host);
   }
 
   /**
@@ -529,6 +533,54 @@ public final class SharedObjects implements ProxiesWithOptions {
     return consume(queue, options, ConsumerLoop.onThreads(work));
   }
 
+  // ---------------------------------------------------------------- the states of actors
+
+  /**
+   * Reads the last committed state of an actor. It waits for no running operation.
+   *
+   * @param actor what {@link #actor} returns, or the name {@code TYPE/KEY}
+   * @param type the record of the state; {@code Map} or {@code DictValue} take any
+   */
+  public <S> Future<ActorState<S>> state(Object actor, Class<S> type) {
+    return states.read(actor, type);
+  }
+
+  /** Searches the states of all actors that have this interface. */
+  public <S> ActorSearch<S> states(Class<?> declaration, Class<S> type) {
+    return states.search(ActorNames.of(declaration, ""), type);
+  }
+
+  /** Searches the states of the actors whose names begin so: with {@code TYPE/}, and perhaps more. */
+  public <S> ActorSearch<S> states(String prefix, Class<S> type) {
+    return states.search(prefix, type);
+  }
+
+  /**
+   * Gives the state of an actor now, and after its changes, until the stream is closed. It always gives the latest
+   * state, so it skips those that were replaced before it asked again. The parameters are those of {@link #state}.
+   */
+  public <S> StateStream<S> follow(Object actor, Class<S> type) {
+    return states.follow(actor, type);
+  }
+
+  /**
+   * Completes with the first state that {@link #follow} gives and for which the condition holds. So use a condition
+   * that stays true. It waits for ever, unless the proxy was made by {@link #within} or {@link #cancelledBy}.
+   */
+  public <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {
+    return states.until(actor, type, condition);
+  }
+
+  /**
+   * Reads the state of an actor, and stores what the function makes of it. Fails with {@code StaleToken} if the state
+   * has changed meanwhile, with {@code BadArguments} if the result does not fit the actor's class, and with {@code
+   * NoSuchObject} if there is no state. Mend a state of an earlier version, or one that does not fit its record, as a
+   * {@code Map} or a {@code DictValue}.
+   */
+  public <S> Future<Void> mend(Object actor, Class<S> type, UnaryOperator<S> change) {
+    return states.mend(actor, type, change);
+  }
+
   // ---------------------------------------------------------------- watching
 
   /**
@@ -565,6 +617,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    */
   public Future<Void> close() {
     List.copyOf(watches).forEach(Watch::close);
+    states.close();
     return path.close();
   }
 

@@ -28,7 +28,7 @@ public final class FaultyJournal implements Journal {
   private int lost;
   private int readsConfirmed;
 
-  FaultyJournal(Journal inner) {
+  public FaultyJournal(Journal inner) {
     this.inner = inner;
   }
 

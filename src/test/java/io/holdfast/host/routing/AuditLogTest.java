@@ -93,7 +93,7 @@ class AuditLogTest {
 
   @Test
   void whatIsDoneToTheMessagesAndOperationsOfActorsIsLogged() {
-    List<String> acts = List.of("retry_messages", "discard_messages", "abort_operation");
+    List<String> acts = List.of("retry_messages", "discard_messages", "abort_operation", "mend_state");
     acts.forEach(act -> done("", act, Value.of("order/42")));
     assertThat(lines()).isEqualTo(acts.stream().map(act -> WHO + "called " + act + " on 'order/42' through bridge")
         .toList());

@@ -1,0 +1,181 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.cli.terminal.StopSignal;
+import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.client.ActorSearch;
+import io.holdfast.client.ActorState;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.client.StateStream;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "state", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Show, mend or follow the state of an actor, or find actors by their states.",
+      "One state is printed as JSON; --json adds its number and version. A search and --follow print a line of that "
+          + "for each state. The host logs who mends."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast state order/42",
+      "  holdfast state order/42 --set status=CANCELLED --set address.zip=01234",
+      "  holdfast state order/42 --follow",
+      "  holdfast state order/ --where status=PAYING --where 'placed<2026-12-01T10:00Z'",
+      "",
+      "Exit codes: 0 success, even if a search finds nothing; 1 the actor has no state, or the host refused; 2 bad "
+          + "usage; 3 no connection, or access denied."
+    })
+@ApiStatus.Internal
+public final class StateCommand implements CliCommand {
+  /** JSON leaves these as they are, and a terminal may obey them. */
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]");
+
+  @Mixin
+  private ClientOptions client;
+
+  @Parameters(index = "0", paramLabel = "ACTORS", description = "TYPE/KEY for one actor, or TYPE/ to search a type.")
+  private String actors;
+
+  @Option(names = "--where", paramLabel = "CONDITION",
+      description = "Find only states for which this holds: a component, one of = != < <= > >=, and a value.")
+  private List<String> where = new ArrayList<>();
+
+  @Option(names = "--limit", paramLabel = "N", description = "End a search or --follow after so many states.")
+  private Long limit;
+
+  @Option(names = "--follow", description = "Print the state now, and after its changes, until Ctrl-C.")
+  private boolean follow;
+
+  @Option(names = "--set", paramLabel = "PATH=VALUE",
+      description = "Change a part of the state. The value is a word, or JSON.")
+  private List<String> set = new ArrayList<>();
+
+  @Option(names = "--unset", paramLabel = "PATH", description = "Remove a part of the state.")
+  private List<String> unset = new ArrayList<>();
+
+  @Option(names = "--replace", paramLabel = "JSON", description = "Replace the whole state.")
+  private String replace;
+
+  @Option(names = "--state-version", paramLabel = "N",
+      description = "The version of the class whose form the mended state has (default: the stored one).")
+  private Long version;
+
+  @Option(names = "--delete", description = "Delete the state and the reminders, as the actor's delete() does.")
+  private boolean delete;
+
+  @Option(names = "--if-number", paramLabel = "N",
+      description = "Mend only if the state still has this number (default: the one that this command reads).")
+  private Long number;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    boolean searches = actors.indexOf('/') < 0 || actors.indexOf('/') == actors.length() - 1;
+    boolean changes = !set.isEmpty() || !unset.isEmpty() || replace != null || version != null;
+    boolean mends = changes || delete;
+    if (searches && (mends || follow)) {
+      throw UsageException.of("ACTORS", actors, "only one actor can be mended or followed; give TYPE/KEY");
+    } else if (!searches && !where.isEmpty()) {
+      throw UsageException.of("ACTORS", actors, "--where searches a type; give TYPE/");
+    } else if (follow && mends || delete && changes) {
+      throw new UsageException("--follow, --delete and changes exclude each other; give one of them");
+    } else if (number != null && !mends) {
+      throw new UsageException("--if-number goes with a change or --delete; leave it out");
+    } else if (limit != null && (limit < 1 || !searches && !follow)) {
+      throw UsageException.of("--limit", limit, "give 1 or more, with a search or --follow");
+    }
+    Optional<DictValue> whole = Optional.ofNullable(replace).map(StateCommand::whole);
+    return client.converse(terminal, objects -> searches ? print(terminal, search(objects))
+        : read(objects).compose(now -> follow ? follow(terminal, objects)
+            : mends ? mend(terminal, objects, now, whole) : Future.succeededFuture(show(terminal, now))));
+  }
+
+  private static DictValue whole(String json) {
+    try {
+      if (ValueJson.fromText(json) instanceof DictValue state) {
+        return state;
+      }
+    } catch (MalformedValue e) {
+      throw new UsageException("--replace: " + e.getMessage() + "; give the state as a JSON object");
+    }
+    throw new UsageException("--replace: this is no JSON object; give the state with all its components");
+  }
+
+  private Future<ActorState<DictValue>> read(SharedObjects objects) {
+    return objects.state(actors, DictValue.class);
+  }
+
+  private ActorSearch<DictValue> search(SharedObjects objects) {
+    ActorSearch<DictValue> search = objects.states(actors, DictValue.class);
+    for (String condition : where) {
+      search = search.where(condition);
+    }
+    return search;
+  }
+
+  private Future<Integer> follow(Terminal terminal, SharedObjects objects) {
+    StateStream<DictValue> states = objects.follow(actors, DictValue.class);
+    StopSignal.on(states::close);
+    return print(terminal, states);
+  }
+
+  private Future<Integer> mend(Terminal terminal, SharedObjects objects, ActorState<DictValue> now,
+      Optional<DictValue> whole) {
+    List<Value> changes = Stream.concat(unset.stream().map(path -> Value.list(Value.of(path))),
+        set.stream().map(Value::of)).toList();
+    return objects.host().mendState(actors, number == null ? now.number() : number, changes, whole,
+        Optional.ofNullable(version), delete).compose(mended -> read(objects)).map(after -> {
+          if (!after.exists() && !client.json()) {
+            terminal.out().println("Deleted the state of " + actors + ".");
+          } else {
+            println(terminal, client.json() ? after.toString() : ValueJson.toText(after.state()));
+          }
+          return ExitCode.OK;
+        });
+  }
+
+  private int show(Terminal terminal, ActorState<DictValue> now) {
+    if (!now.exists()) {
+      throw new NoSuchObject("'" + actors + "' has no state: it has never stored one, or has deleted it; check the "
+          + "key");
+    }
+    println(terminal, client.json() ? now.toString() : ValueJson.toText(now.state()));
+    return ExitCode.OK;
+  }
+
+  private Future<Integer> print(Terminal terminal, StateStream<DictValue> states) {
+    Promise<Integer> over = Promise.promise();
+    long[] left = {limit == null ? Long.MAX_VALUE : limit};
+    states.exceptionHandler(over::tryFail).endHandler(end -> over.tryComplete(ExitCode.OK)).handler(state -> {
+      println(terminal, state.toString());
+      if (--left[0] == 0 || terminal.out().checkError()) { // the reader has exited: jq, head
+        states.close();
+      }
+    });
+    return over.future();
+  }
+
+  private static void println(Terminal terminal, String json) {
+    terminal.out().println(UNPRINTABLE.matcher(json).replaceAll(found ->
+        Matcher.quoteReplacement(String.format("\\u%04X", (int) found.group().charAt(0)))));
+  }
+}

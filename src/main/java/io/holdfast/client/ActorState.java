@@ -1,0 +1,70 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ValueJson;
+import java.util.List;
+
+/**
+ * The state of an actor, as it was committed. It is converted only when {@link #state} is called, so a state that does
+ * not fit the class ends no search.
+ *
+ * @param <S> the class of the state: its record, or {@code Map} or {@code DictValue} for any
+ */
+public final class ActorState<S> {
+  private final StoredState stored;
+  private final Class<S> type;
+
+  ActorState(StoredState stored, Class<S> type) {
+    this.stored = stored;
+    this.type = type;
+  }
+
+  /** The key of the actor. */
+  public String key() {
+    return stored.key();
+  }
+
+  /** Higher for each later state of this actor, also after a deletion; 0 if it has none. */
+  public long number() {
+    return stored.number();
+  }
+
+  /** The {@code StateVersion} of the class that has stored it. Earlier versions are not upgraded. */
+  public long version() {
+    return stored.version();
+  }
+
+  /** False if the actor has never stored a state, or has deleted it. */
+  public boolean exists() {
+    return stored.state().isPresent();
+  }
+
+  /**
+   * The state; null unless it {@link #exists}.
+   *
+   * @throws Failed if it does not fit the class. {@link #stored} has it in any case
+   */
+  public S state() {
+    try {
+      return exists() ? JavaValues.toJava(stored.state().get(), type) : null;
+    } catch (IllegalArgumentException e) {
+      DictValue parts = stored.state().get();
+      throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "
+          + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or as a Map", List.of(parts), "");
+    }
+  }
+
+  /** All of this as data. */
+  public StoredState stored() {
+    return stored;
+  }
+
+  /** All of this as one line of JSON. */
+  @Override
+  public String toString() {
+    return ValueJson.toText(JavaValues.toValue(stored));
+  }
+}

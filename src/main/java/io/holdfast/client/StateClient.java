@@ -1,0 +1,168 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.host.HostOperations;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.Wait;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** What {@link SharedObjects} does with the states of actors. Thread-safe. */
+final class StateClient {
+  /** How long the host waits for a change before it answers without one, so that a dead connection is noticed. */
+  private static final long WAIT_MS = 20_000;
+
+  private final Vertx vertx;
+  private final HostOperations host;
+  private final StateStream.Shared streams;
+
+  /** The states of one actor. */
+  private static final class Following implements StateStream.StateSource {
+    private final String actor;
+    private Value seen = Value.none();
+
+    Following(String actor) {
+      this.actor = actor;
+    }
+
+    @Override
+    public String operation() {
+      return "actor_state";
+    }
+
+    @Override
+    public Arguments next() {
+      return Arguments.positional(Value.of(actor), seen, Value.of(WAIT_MS));
+    }
+
+    @Override
+    public List<StoredState> take(Value answer) {
+      StoredState state = JavaValues.toJava(answer, StoredState.class);
+      Value before = seen;
+      seen = Value.of(state.number());
+      return seen.equals(before) ? List.of() : List.of(state);
+    }
+
+    @Override
+    public int retries() {
+      return Integer.MAX_VALUE;
+    }
+  }
+
+  StateClient(Vertx vertx, CallMaker calls, HostOperations host) {
+    this.vertx = vertx;
+    this.host = host;
+    streams = new StateStream.Shared(calls, ConcurrentHashMap.newKeySet());
+  }
+
+  /** @param actor its proxy or its name */
+  private static String nameOf(Object actor) {
+    if (actor instanceof String name) {
+      return name;
+    }
+    Future<RefValue> found = ObjectProxy.behind(actor).reference().found();
+    if (!found.succeeded()) {
+      throw new IllegalArgumentException("this is not the proxy of an actor; pass what objects.actor(…) returns, or "
+          + "the name TYPE/KEY");
+    }
+    return found.result().name();
+  }
+
+  private static CallTerms termsOf(Object actor) {
+    return actor instanceof String ? CallTerms.NONE : ObjectProxy.behind(actor).terms();
+  }
+
+  /** With the deadline and the signal of the actor's proxy. */
+  private HostOperations host(Object actor) {
+    return (HostOperations) ObjectProxy.behind(host).with(termsOf(actor)).newProxy();
+  }
+
+  private ContextInternal context() {
+    return (ContextInternal) vertx.getOrCreateContext();
+  }
+
+  <S> Future<ActorState<S>> read(Object actor, Class<S> type) {
+    return CallFutures.map(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none()),
+        stored -> new ActorState<>(stored, type));
+  }
+
+  <S> ActorSearch<S> search(String prefix, Class<S> type) {
+    return new ActorSearch<>(streams, context(), prefix, type);
+  }
+
+  <S> StateStream<S> follow(Object actor, Class<S> type) {
+    return new StateStream<>(streams, context(), new Following(nameOf(actor)), type, termsOf(actor).cancel());
+  }
+
+  <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {
+    Promise<S> reached = streams.calls().promise();
+    StateStream<S> states = follow(actor, type);
+    long timeoutMs = termsOf(actor).timeoutMs();
+    long timer = timeoutMs == CallTerms.DEFAULT_TIMEOUT || timeoutMs == Long.MAX_VALUE ? -1
+        : vertx.setTimer(Math.max(1, timeoutMs), late -> reached.tryFail(new Timeout("'" + nameOf(actor) + "' has had "
+            + "no such state within " + timeoutMs + " ms; wait longer, or look at its state")));
+    reached.future().onComplete(over -> {
+      vertx.cancelTimer(timer);
+      states.close();
+    });
+    states.exceptionHandler(reached::tryFail).handler(now -> {
+      try {
+        S state = now.state();
+        if (now.exists() && condition.test(state)) {
+          reached.tryComplete(state);
+        }
+      } catch (RuntimeException | Error thrown) {
+        reached.tryFail(thrown);
+      }
+    });
+    return CallFutures.of(reached.future());
+  }
+
+  /** A record has the form of the present class. Any other type has that of the state that was read. */
+  <S> Future<Void> mend(Object actor, Class<S> type, UnaryOperator<S> change) {
+    boolean isTyped = type.isRecord() && !Value.class.isAssignableFrom(type);
+    return CallFutures.of(read(actor, type).compose(now -> {
+      if (now.exists() && isTyped) {
+        requireWhole(now.stored(), type);
+      }
+      // The host has the error for an actor without a state.
+      Value mended = now.exists() ? JavaValues.toValue(change.apply(now.state())) : DictValue.of();
+      if (!(mended instanceof DictValue next)) {
+        throw new BadArguments("the function must return the mended state, which is a record or a map");
+      }
+      return host(actor).mendState(now.stored().actor(), now.number(), List.of(), Optional.of(next),
+          Optional.of(now.version()).filter(version -> !isTyped), false);
+    }));
+  }
+
+  /** A record that is older than the host's class would lose the components that it lacks. */
+  private static void requireWhole(StoredState stored, Class<?> record) {
+    StateModel form = StateModel.ofActor(record, record);
+    try {
+      form.read(form.version(), stored.state().orElseThrow(), null, read -> { });
+    } catch (HoldfastException unfit) {
+      throw new BadArguments("'" + stored.actor() + "' was not changed: its state does not fit " + record.getName()
+          + ", or has more than that; mend it as a Map");
+    }
+  }
+
+  void close() {
+    List.copyOf(streams.open()).forEach(stream -> stream.fail(new Cancelled("the client was closed")));
+  }
+}

@@ -1,0 +1,157 @@
+package io.holdfast.host;
+
+import static io.holdfast.host.KeptHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Sale;
+import io.holdfast.actor.Sale.Sold;
+import io.holdfast.actor.Sale.Stage;
+import io.holdfast.client.ActorSearch;
+import io.holdfast.client.ActorState;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.client.StateStream;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.host.session.Session;
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.StateModel;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Java client and the states of actors, on a host with a journal. */
+@LongTest
+class HostedStatesTest {
+  @TempDir
+  private Path directory;
+  private KeptHost kept;
+  private SharedObjects objects;
+  private Sale sale;
+
+  record Change(String key, long number, Sold state) {
+  }
+
+  record Less(Stage stage) {
+  }
+
+  record Other(String count) {
+  }
+
+  @BeforeEach
+  void start() {
+    kept = KeptHost.start(directory);
+    await(kept.host().vertx().deployVerticle(Actors.of(Sale.FedSaleActor.class)));
+    objects = await(SharedObjects.connect(kept.host().vertx()));
+    sale = objects.actor(Sale.class, "a*");
+  }
+
+  @AfterEach
+  void stop() {
+    kept.close();
+  }
+
+  @Test
+  void aSearchGoesOnOnlyAsFarAsItIsRead() {
+    await(Future.all(IntStream.range(0, 1_500).mapToObj(key -> objects.actor(Sale.class, "" + key).place(key))
+        .toList()));
+    ActorSearch<Sold> all = objects.states(Sale.class, Sold.class);
+    List<ActorState<Sold>> seen = new CopyOnWriteArrayList<>();
+    Promise<Void> end = Promise.promise();
+    all.pause().endHandler(end::complete).handler(seen::add).fetch(2);
+    kept.eventually("two states", () -> seen.size() == 2);
+    await(objects.actor(Sale.class, "999").pay());
+    assertThat(seen).hasSize(2);
+    all.resume();
+    await(end.future());
+    assertThat(seen).hasSize(1_500).last().matches(last -> last.state().stage() == Stage.PAID, "was read late");
+    assertThat(await(all.where("stage", Stage.PAYING).where("placedAt", "<", Sale.NOON.plusSeconds(61)).toList()))
+        .map(ActorState::key).containsExactly("0", "1");
+    assertThatThrownBy(() -> await(all.where("status", 1).toList())).isInstanceOf(BadArguments.class);
+    List<ActorState<Other>> unfit = await(objects.states("sale/149", Other.class).toList());
+    assertThat(unfit).hasSize(11);
+    assertThatThrownBy(unfit.get(0)::state).isInstanceOf(Failed.class).hasMessageContaining("sale/149");
+  }
+
+  @Test
+  void aStateIsFollowedAwaitedAndMended() {
+    List<ActorState<Sold>> seen = new CopyOnWriteArrayList<>();
+    StateStream<Sold> states = objects.follow(sale, Sold.class).handler(seen::add);
+    Future<Sold> paid = objects.until(sale, Sold.class, sold -> sold.stage() == Stage.PAID);
+    assertThatThrownBy(() -> await(objects.mend(sale, Sold.class, sold -> sold))).isInstanceOf(NoSuchObject.class);
+    await(sale.place(3));
+    assertThatThrownBy(() -> await(objects.mend(sale, Less.class, less -> less))).hasMessageContaining("has more");
+    await(objects.mend(sale, Sold.class, sold -> sold.with(Stage.PAID)));
+    assertThat(await(paid).count()).isEqualTo(3);
+    assertThat(await(sale.actorState())).isEqualTo("PAID 3");
+    kept.eventually("the paid state", () -> !seen.isEmpty() && paid.result().equals(seen.get(seen.size() - 1).state()));
+    await(sale.end());
+    kept.eventually("the deletion", () -> !seen.get(seen.size() - 1).exists());
+    states.close();
+  }
+
+  @Test
+  void aWaitEndsWithItsDeadlineItsSignalOrItsClient() {
+    Promise<Void> signal = Promise.promise();
+    Future<Sold> cancelled = objects.until(objects.cancelledBy(sale, signal.future()), Sold.class, sold -> true);
+    Future<Sold> closed = objects.until(sale, Sold.class, sold -> true);
+    assertThatThrownBy(() -> await(objects.until(objects.within(sale, Duration.ofMillis(20)), Sold.class, any -> true)))
+        .isInstanceOf(Timeout.class);
+    signal.complete();
+    assertThatThrownBy(() -> await(cancelled)).isInstanceOf(Cancelled.class);
+    await(objects.close());
+    assertThatThrownBy(() -> await(closed)).isInstanceOf(Cancelled.class);
+  }
+
+  @Test
+  void aRepeatedMendGetsItsFirstAnswerAlsoAfterOtherChanges() {
+    await(sale.place(1));
+    Object[] mend = {"sale/a%2A", await(objects.state(sale, DictValue.class)).number(), List.of("count=2")};
+    Session session = kept.session(60_000);
+    kept.call(session, 1, "", "mend_state", mend);
+    await(sale.place(3));
+    kept.call(session, 1, "", "mend_state", mend);
+    assertThat(await(sale.actorState())).isEqualTo("PAYING 3");
+  }
+
+  @Test
+  void changesWaitForTheirQueueAlsoOverARestart() {
+    await(sale.note("x".repeat(StateModel.MOST_BYTES - 250)));
+    IntStream.range(1, 20).forEach(count -> await(objects.actor(Sale.class, "b").place(count)));
+    long highest = await(objects.state("sale/b", Sold.class)).number();
+    await(objects.actor(Sale.class, "b").end());
+    stop();
+    start();
+    SharedQueue<Change> queue = objects.queue(Sale.CHANGES, Change.class);
+    List<Change> changes = IntStream.range(0, 21).mapToObj(each -> await(queue.get())).toList();
+    ActorState<Sold> large = await(objects.state(sale, Sold.class));
+    assertThat(changes.contains(new Change("a*", large.number(), large.state()))).isTrue();
+    assertThat(changes).filteredOn(change -> change.key.equals("b")).map(Change::number).isSorted().contains(highest);
+  }
+
+  @Test
+  void theNextActorOfANameBeginsAboveTheNumbersOfOneThatWasDroppedBeforeARestart() {
+    await(kept.host().vertx().deployVerticle(Actors.of(Sale.SaleActor.class)));
+    await(Future.all(IntStream.range(0, 200).mapToObj(sale::place).toList()));
+    long highest = await(objects.state(sale, Sold.class)).number();
+    await(objects.drop("sale/a%2A"));
+    stop();
+    start();
+    await(sale.place(1));
+    assertThat(await(objects.state(sale, Sold.class)).number()).isGreaterThan(highest);
+  }
+}

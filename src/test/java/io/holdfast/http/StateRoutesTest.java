@@ -1,0 +1,133 @@
+package io.holdfast.http;
+
+import static io.holdfast.http.Program.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.access.NamePattern;
+import io.holdfast.access.Permission;
+import io.holdfast.access.UserEntry;
+import io.holdfast.access.UserKey;
+import io.holdfast.access.Users;
+import io.holdfast.access.UsersFile;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Sale;
+import io.holdfast.client.SharedObjects;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** States over HTTP, and who may read and mend them. */
+class StateRoutesTest extends HttpHost {
+  private static final String ANAS_KEY = "anas-key-0123456789";
+
+  private final Users users = new Users(UsersFile.EMPTY);
+  private SharedObjects objects;
+
+  @Override
+  HttpOptions options() {
+    return super.options().setUsers(users);
+  }
+
+  @BeforeAll
+  void sell() {
+    await(vertx().deployVerticle(Actors.of(Sale.SaleActor.class)));
+    objects = await(SharedObjects.connect(vertx()));
+    Stream.of("a1", "a2", "b-secret", "c", "c-secret", "d1").forEach(key -> await(sale(key).place(key.length())));
+  }
+
+  private Sale sale(String key) {
+    return objects.actor(Sale.class, key);
+  }
+
+  private void anaMay(Permission... permissions) {
+    users.replace(UsersFile.EMPTY.with(new UserEntry("ana", new UserKey(ANAS_KEY), Optional.empty(),
+        List.of(permissions), List.of(), List.of())));
+  }
+
+  private static Permission may(String objects, String... operations) {
+    return new Permission(Stream.of(objects.split(" ")).map(NamePattern::new).toList(), List.of(), List.of(operations));
+  }
+
+  private Program ana(Permission... permissions) {
+    anaMay(permissions);
+    Program ana = stranger();
+    ana.prove(ANAS_KEY, new JsonObject().put("user", "ana"));
+    return ana;
+  }
+
+  private static Program.Answer mend(Program program, String key, long number) {
+    return program.post("/api/host/mend_state", "[\"sale/" + key + "\"," + number + ",[\"note=mended\"]]");
+  }
+
+  @Test
+  void aStateIsReadAndFound() {
+    Program program = program();
+    JsonObject state = program.get("/api/states/sale%2Fc").json();
+    assertThat(state.fieldNames()).containsExactly("actor", "key", "number", "version", "state");
+    assertThat(program.get("/api/states?prefix=sale/&where=stage=PAYING&where=count%3C2").json().getJsonArray("states"))
+        .containsExactly(state);
+    assertThat(program.get("/api/states?prefix=sale/&where=status=1").status()).isEqualTo(400);
+    assertThat(program.get("/api/states?prefix=sale/&after=9:x").message()).contains("'next'");
+    assertThat(program.get("/api/states?prefix=sale/&limit=1001").message()).contains("1 to 1000");
+    assertThat(program.get("/api/states/sail%2F1/live").message()).contains("no actors of the type 'sail', but sale");
+    make("dict", "stock/tea");
+    assertThat(program.get("/api/states/stock%2Ftea").error()).isEqualTo("WrongType");
+    assertThat(program.get("/api/openapi.json").json().getJsonObject("paths").fieldNames())
+        .contains("/api/states", "/api/states/{name}", "/api/states/{name}/live", "/api/host/mend_state");
+  }
+
+  @Test
+  void aSearchShowsNothingOfWhatItsUserMayNotWatch() {
+    Program ana = ana(may("sale/a* sale/a1 sale/c", "reads"), may("sale/d*", "facts"), may("sale/*", "pay"),
+        new Permission(List.of(new NamePattern("*")), List.of("dict"), List.of("*")));
+    List<String> keys = new ArrayList<>();
+    for (String after = ""; after != null;) {
+      Program.Answer page = ana.get("/api/states?prefix=sale&limit=1&after="
+          + URLEncoder.encode(after, StandardCharsets.UTF_8));
+      assertThat(page.toString()).doesNotContain("secret");
+      page.json().getJsonArray("states").forEach(state -> keys.add(((JsonObject) state).getString("key")));
+      after = page.json().getString("next");
+    }
+    assertThat(keys).containsExactly("a1", "a2", "c", "d1");
+    assertThat(ana.get("/api/states?prefix=sale/&after=0:sale/b").toString()).doesNotContain("secret");
+    for (String path : List.of("?prefix=sale/b", "/sale%2Fb-secret", "/sale%2Fb-none", "/sale%2Fb-secret/live")) {
+      assertThat(ana.get("/api/states" + path).error()).isEqualTo("Denied");
+    }
+    assertThat(ana.post("/api/objects/sale%2Fb-secret/$state", "[{\"wait_ms\":0}]").error()).isEqualTo("Denied");
+  }
+
+  @Test
+  void mendingHasAPermissionOfItsOwn() {
+    Program ana = ana(may("sale/*", "reads", "pay", "mend"));
+    long number = ana.get("/api/states/sale%2Fa2").json().getLong("number");
+    assertThat(mend(ana, "a2", number).message()).contains("may not call 'mend_state'");
+    assertThat(ana.post("/api/objects/sale%2Fa2/$mend", "[{}]").error()).isEqualTo("Denied");
+    anaMay(may("sale/*", "mend_state"));
+    assertThat(mend(ana, "a2", number).error()).isEqualTo("Denied");
+    anaMay(may("sale/a2", "mend_state", "facts"));
+    assertThat(mend(ana, "a2", number).status()).isEqualTo(200);
+    assertThat(mend(ana, "a2", number).error()).isEqualTo("StaleToken");
+  }
+
+  @Test
+  void eventsFollowAStateUntilThePermissionIsTakenAway() {
+    StringBuffer heard = new StringBuffer();
+    await(ana(may("sale/live", "reads")).request(HttpMethod.GET, "/api/states/sale%2Flive/live")
+        .compose(request -> request.send().map(response -> response.handler(heard::append)
+            .endHandler(end -> heard.append("THE END")))));
+    eventually("no state", () -> heard.toString().contains("\"number\":0,"));
+    await(sale("live").note("two\n\nlines"));
+    eventually("a state", () -> heard.toString().contains("two\\n\\nlines"));
+    anaMay();
+    await(sale("live").end());
+    eventually("the end", () -> heard.toString().endsWith("THE END"));
+    assertThat(heard.toString()).startsWith("event: message\ndata: {").contains("event: problem\ndata: {\"error\"");
+  }
+}

@@ -1,0 +1,89 @@
+package io.holdfast.simulation;
+
+import static io.holdfast.simulation.SimulatedCluster.script;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** States in a divided cluster whose leaders are lost. */
+@LongTest
+class StateScriptsTest {
+  private static final int PARTITIONS = 4;
+
+  private static void bring(SimulatedCluster cluster, SimulatedHost at, String courier, String id) {
+    cluster.world.await("a call", at.call(Caller.anonymous(), courier, "bring", Value.of(Ledger.NAME), Value.of(id),
+        Value.of(0)));
+  }
+
+  private static SimulatedHost caller(SimulatedCluster cluster) {
+    cluster.world.until("the type is known", 60_000, () -> cluster.promises.layout().spreadsActor("courier/0"));
+    return cluster.withoutVote();
+  }
+
+  private static void loseLeader(SimulatedCluster cluster, int partition, SimulatedHost caller) {
+    SimulatedHost leader = cluster.leader(partition);
+    if (leader != caller) {
+      leader.kill();
+      cluster.start(leader.machine);
+    }
+  }
+
+  private static StoredState state(SimulatedCluster cluster, Future<Value> read) {
+    return JavaValues.toJava(cluster.world.await("a state", read), StoredState.class);
+  }
+
+  @Test
+  void aSearchFindsEachActorOfAllPartitionsOnceWithTheSameNumbersWhileLeadersAreLost() {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost at = caller(cluster);
+      List<String> names = IntStream.range(0, 16).mapToObj(key -> "courier/" + key).toList();
+      names.forEach(name -> bring(cluster, at, name, name));
+      List<StoredState> read = names.stream()
+          .map(name -> state(cluster, cluster.command(at, "actor_state", Value.of(name)))).toList();
+      List<StoredState> found = new ArrayList<>();
+      int pages = 0;
+      for (Optional<String> after = Optional.of(""); after.isPresent();) {
+        Future<Value> asked = cluster.command(at, "actor_states", Value.of("courier/"), Value.from(List.of("ids=1")),
+            Value.of(after.get()), Value.of(3));
+        if (++pages == 3) {
+          loseLeader(cluster, Integer.parseInt(after.get().substring(0, 1)), at);
+        }
+        StatePage page = JavaValues.toJava(cluster.world.await("a page", asked), StatePage.class);
+        found.addAll(page.states());
+        after = page.next();
+      }
+      assertThat(found).containsExactlyInAnyOrderElementsOf(read);
+    });
+  }
+
+  @Test
+  void aReaderWaitsThroughAFailoverAndAMendTakesEffectOnce() {
+    script(PARTITIONS, cluster -> {
+      SimulatedHost at = caller(cluster);
+      Value name = Value.of("courier/0");
+      bring(cluster, at, "courier/0", "first");
+      Value number = Value.of(state(cluster, cluster.command(at, "actor_state", name)).number());
+      SimulatedClient client = cluster.client(at, 60_000);
+      Future<Value> next = cluster.command(at, "actor_state", name, number);
+      cluster.world.run(100);
+      Future<Value> mended = client.call("", "mend_state", name, number, Value.from(List.of("ids=7")));
+      cluster.world.run(cluster.world.delayUs(3_000) / 1_000);
+      loseLeader(cluster, cluster.promises.layout().partitionOf("courier/0"), at);
+      cluster.world.await("the mend", mended);
+      assertThat(state(cluster, next).state()).contains(DictValue.of("ids", 7));
+      assertThat(state(cluster, cluster.command(at, "actor_state", name))).isEqualTo(state(cluster, next));
+    });
+  }
+}
