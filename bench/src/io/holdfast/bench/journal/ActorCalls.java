@@ -56,6 +56,11 @@ public final class ActorCalls {
     String own = System.getProperty("java.class.path");
     String options = System.getProperty("bench.options", "");
     keepers.add(KeeperProcess.start("actors", own, options, "actors", directory.resolve("actors"), count));
+    String against = System.getProperty("bench.against", "");
+    if (!against.isEmpty()) {
+      keepers.add(KeeperProcess.start("actors of " + Path.of(against).getFileName(), against + "/target/classes"
+          + File.pathSeparator + own, options, "actors", directory.resolve("earlier"), count));
+    }
     keepers.add(KeeperProcess.start("counters", own, "", "counters", directory.resolve("counters"), count));
     keepers.add(KeeperProcess.start("with message, reminder", own, options, "senders", directory.resolve("senders"),
         count));
