@@ -68,22 +68,28 @@ public final class StateSearches {
   }
 
   private void search(String keys, String prefix, int count) {
-    System.out.printf(Locale.ROOT, "%,d states with %s, %.0f %% of all on disk: %,.0f read a second if none matches, "
-        + "%,.0f if all do%n", count, keys, 100.0 * host.actors().get(0).onDisk() / host.size(),
+    System.out.printf(Locale.ROOT, "%,d states with %s, %.0f %% of all on disk: %s if none matches, %s if all do%n",
+        count, keys, 100.0 * host.actors().get(0).onDisk() / host.size(),
         rate(prefix, "total<0", count, 0), rate(prefix, "total>0", count, count));
   }
 
-  private double rate(String prefix, String condition, int count, int matches) {
+  private String rate(String prefix, String condition, int count, int matches) {
     Promise<Void> end = Promise.promise();
     AtomicLong found = new AtomicLong();
     long began = System.nanoTime();
+    long cpuBefore = cpuNanos();
     objects.states(prefix, TallyActor.State.class).where(condition).exceptionHandler(end::fail)
         .endHandler(end::complete).handler(state -> found.addAndGet(state.state().total()));
     end.future().await();
     if (found.get() != matches) {
       throw new IllegalStateException(found + " states were found, and not " + matches);
     }
-    return count * 1e9 / (System.nanoTime() - began);
+    return String.format(Locale.ROOT, "%,.0f/s and %.1f us of processor each",
+        count * 1e9 / (System.nanoTime() - began), (cpuNanos() - cpuBefore) / 1e3 / count);
+  }
+
+  private static long cpuNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
   }
 
   private void callMeanwhile(int rounds) {

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.IdleActor.Keys;
+import io.holdfast.journal.Replica.Captured;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -256,6 +257,12 @@ final class ActorFile {
       byte[] bytes = removed.contains(incarnation) ? null : open.actors.get(incarnation);
       return bytes == null ? null : IdleActor.decode(bytes);
     });
+  }
+
+  /** The same as {@link IdleActor#decodeFacts} gives it. */
+  Captured facts(String name, long incarnation) {
+    byte[] bytes = read(open -> removed.contains(incarnation) ? null : open.actors.get(incarnation));
+    return bytes == null ? null : IdleActor.decodeFacts(bytes, name, incarnation);
   }
 
   /** The actors of this name, the latest first. There are several only if the journal lacks the end of one. */

@@ -82,6 +82,11 @@ final class ActorShard {
     reads = new StateReads(this, loop);
   }
 
+  /** From another thread, it may be a moment old. */
+  int calls() {
+    return calls;
+  }
+
   StateReads reads() {
     return reads;
   }

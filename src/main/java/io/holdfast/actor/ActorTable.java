@@ -323,6 +323,11 @@ public final class ActorTable {
     return Future.all(shards.stream().map(ActorShard::confirmRead).toList());
   }
 
+  /** About how many calls have run here. It wraps around. */
+  int calls() {
+    return shards.stream().mapToInt(ActorShard::calls).sum();
+  }
+
   Loop firstLoop() {
     return shards.get(0).loop();
   }

@@ -53,13 +53,13 @@ record IdleActor(Captured state, Summary summary) {
   byte[] encode() {
     byte[] kept = RecordCodec.encode(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(),
         state.answers()));
-    int length = SUMMARY_BYTES + 2 * Integer.BYTES + kept.length;
+    int length = SUMMARY_BYTES + Long.BYTES + 2 * Integer.BYTES + kept.length;
     for (Object fact : state.facts()) {
       length += Integer.BYTES + ((byte[]) fact).length;
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
         .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
-        .putInt(kept.length).put(kept).putInt(state.facts().length);
+        .putInt(kept.length).put(kept).putLong(state.factNumber()).putInt(state.facts().length);
     for (Object fact : state.facts()) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
     }
@@ -71,10 +71,23 @@ record IdleActor(Captured state, Summary summary) {
     Summary summary = new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
     byte[] record = next(in);
     Kept kept = (Kept) RecordCodec.decode(record, 0, record.length);
+    return new IdleActor(new Captured(StoredActor.made(kept.object(), kept.incarnation()), in.getLong(),
+        List.copyOf(kept.sessions()), List.copyOf(kept.latest()), List.copyOf(kept.answers()), facts(in), null),
+        summary);
+  }
+
+  /** Without its sessions and answers, which take longer to decode than a small state. */
+  static Captured decodeFacts(byte[] bytes, String name, long incarnation) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    in.position(SUMMARY_BYTES + Integer.BYTES + in.getInt(SUMMARY_BYTES));
+    return new Captured(StoredActor.made(name, incarnation), in.getLong(), List.of(), List.of(), List.of(), facts(in),
+        null);
+  }
+
+  private static Object[] facts(ByteBuffer in) {
     Object[] facts = new Object[in.getInt()];
     Arrays.setAll(facts, place -> next(in));
-    return new IdleActor(new Captured(StoredActor.made(kept.object(), kept.incarnation()), kept.factNumber(),
-        List.copyOf(kept.sessions()), List.copyOf(kept.latest()), List.copyOf(kept.answers()), facts, null), summary);
+    return facts;
   }
 
   private static byte[] next(ByteBuffer in) {

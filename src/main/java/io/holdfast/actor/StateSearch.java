@@ -1,9 +1,12 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFile.Named;
 import io.holdfast.actor.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.StateOutline;
+import io.holdfast.object.Loop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -12,13 +15,13 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -40,6 +43,8 @@ public final class StateSearch {
   private static final int AROUND_STATE_BYTES = 64;
   private static final int NAMES_AT_ONCE = 256;
   private static final int MOST_COMPONENTS = 1_000;
+  private static final long LONGEST_PAUSE_MS = 200;
+  private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
   /**
    * @param names in their order: single ones, and beginnings that end with a star. No two overlap
@@ -59,6 +64,7 @@ public final class StateSearch {
   private final StateQuery query;
   private final List<StateCondition> conditions;
   private final int mostActors;
+  private final int callsBefore;
   private final NavigableMap<String, Future<Supplier<NumberedState>>> inHeap = new TreeMap<>();
   private final List<StoredState> found = new ArrayList<>();
   private final Set<Value> components = new HashSet<>();
@@ -67,6 +73,7 @@ public final class StateSearch {
   private int actors;
   private long readBytes;
   private long pageBytes;
+  private long scanMs;
 
   private StateSearch(ActorTable table, StateQuery query) {
     this.table = table;
@@ -76,6 +83,7 @@ public final class StateSearch {
     conditions = StateCondition.of(query.where, outline);
     mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
     last = query.after;
+    callsBefore = table.calls();
   }
 
   /** @throws HoldfastException if a condition is malformed, or beyond a limit */
@@ -96,7 +104,15 @@ public final class StateSearch {
 
   private Future<FoundStates> run() {
     return offLoop(this::cellsInHeap).compose(this::look).compose(looked -> offLoop(this::scan))
-        .compose(page -> table.confirmRead().map(page));
+        .compose(page -> table.confirmRead().compose(confirmed -> giveWay()).map(page));
+  }
+
+  /** Beside a thousand calls a second, a search pauses after each page: the fewer processors, the longer. */
+  private Future<Void> giveWay() {
+    long pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * scanMs / PROCESSORS);
+    Loop loop = table.firstLoop();
+    return pauseMs == 0 || table.calls() - callsBefore < scanMs ? Future.succeededFuture()
+        : Future.future(over -> loop.run(() -> loop.after(pauseMs, over::complete)));
   }
 
   /** The pages of all searches of a host take turns, so they use one processor at most. A kit has no threads. */
@@ -155,7 +171,9 @@ public final class StateSearch {
   // ---------------------------------------------------------------- on the worker thread
 
   private FoundStates scan() {
+    long beganMs = table.firstLoop().nowMs();
     boolean isComplete = query.names.stream().allMatch(this::scan) && lastInHeap == null;
+    scanMs = table.firstLoop().nowMs() - beganMs;
     if (query.checks && (!components.isEmpty() || query.isLast)) {
       conditions.forEach(condition -> condition.requireSensible(components));
     }
@@ -169,15 +187,20 @@ public final class StateSearch {
     boolean inclusive = isInclusive(range);
     int atOnce = range.endsWith("*") ? NAMES_AT_ONCE : 1;
     while (true) {
-      List<ActorFile.Named> onDisk = table.file().names(from, inclusive, atOnce);
+      List<Named> onDisk = table.file().names(from, inclusive, atOnce);
       String until = onDisk.size() < atOnce ? null : onDisk.get(atOnce - 1).name();
-      Set<String> names = new TreeSet<>(until == null ? inHeap.navigableKeySet().tailSet(from, inclusive)
-          : inHeap.navigableKeySet().subSet(from, inclusive, until, true));
-      onDisk.forEach(named -> names.add(named.name()));
-      for (String name : names) {
+      List<Named> names = new ArrayList<>(onDisk);
+      (until == null ? inHeap.tailMap(from, inclusive) : inHeap.subMap(from, inclusive, until, true)).keySet().stream()
+          .takeWhile(name -> covers(range, name)).forEach(name -> names.add(new Named(name, null)));
+      names.sort(Comparator.comparing(Named::name));
+      for (int i = 0; i < names.size(); i++) {
+        String name = names.get(i).name();
+        // The file may have earlier actors of the name, too.
+        boolean isOnly = i + 1 < names.size() && !names.get(i + 1).name().equals(name);
         if (!covers(range, name)) {
           return true;
-        } else if (lastInHeap != null && name.compareTo(lastInHeap) > 0 || !take(name)) {
+        } else if (lastInHeap != null && name.compareTo(lastInHeap) > 0
+            || !name.equals(last) && !take(name, isOnly ? names.get(i).incarnation() : null)) {
           return false;
         }
       }
@@ -189,13 +212,18 @@ public final class StateSearch {
     }
   }
 
-  /** @return false if the actor is for the next page */
-  private boolean take(String name) {
+  /**
+   * @param incarnation in the file; null if it has to be looked up
+   * @return false if the actor is for the next page
+   */
+  private boolean take(String name, Long incarnation) {
     if (found.size() == query.limit || actors++ == mostActors || readBytes > MOST_READ_BYTES) {
       return false;
     }
     Future<Supplier<NumberedState>> known = inHeap.get(name);
-    NumberedState state = known != null ? known.result().get() : StateReads.onDisk(table.file(), name);
+    Captured idle = known != null || incarnation == null ? null : table.file().facts(name, incarnation);
+    NumberedState state = known != null ? known.result().get()
+        : idle != null ? StateNumbers.read(idle) : StateReads.onDisk(table.file(), name);
     readBytes += state.bytes();
     if (state.state() != null && matches(state.state().state())) {
       pageBytes += state.bytes() + AROUND_STATE_BYTES + 2L * name.length();

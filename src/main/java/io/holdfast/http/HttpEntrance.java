@@ -77,7 +77,7 @@ public final class HttpEntrance {
     signIns = new SignIns(host, options, requests, limiter);
     calls = new Calls(host, options);
     live = new LiveOverview(host, options, calls);
-    states = new StateRoutes(host, calls);
+    states = new StateRoutes(host, options, calls);
     health = new Health(host, options.loopMs, hasStarted);
     bodies = new BodyMemory(host.frameMemory(), options.bodyBytes);
     router = routes(onlyHere);

@@ -52,6 +52,7 @@ public final class HttpOptions {
   long signedInMs = 12 * 3_600_000;
   int wrongKeys = 100;
   int viewers = 100;
+  int stateStreams = 10_000; // an HTTP/2 connection can have many
   long viewMs = 300_000;
   long longestCallMs = 60_000;
   long loopMs = 5_000; // that an event loop may be busy with one task
@@ -97,6 +98,7 @@ public final class HttpOptions {
     listedMs = other.listedMs;
     wrongKeys = other.wrongKeys;
     viewers = other.viewers;
+    stateStreams = other.stateStreams;
     viewMs = other.viewMs;
     longestCallMs = other.longestCallMs;
     loopMs = other.loopMs;

@@ -24,14 +24,14 @@ final class StateRoutes {
   /** After so long without a change, a comment shows proxies and the client that the stream lives. */
   private static final long QUIET_MS = 15_000;
   private static final long RETRY_MS = 500;
-  /** An HTTP/2 connection can have many streams, so the limit for connections is none for these. */
-  private static final int MOST_STREAMS = 10_000;
 
   private final Host host;
   private final Calls calls;
+  private final int mostStreams;
   private final Set<HttpServerResponse> streams = ConcurrentHashMap.newKeySet();
 
-  StateRoutes(Host host, Calls calls) {
+  StateRoutes(Host host, HttpOptions options, Calls calls) {
+    mostStreams = options.stateStreams;
     this.host = host;
     this.calls = calls;
   }
@@ -56,31 +56,43 @@ final class StateRoutes {
 
   /** Each event is the answer to a call of the user, so a permission that is taken away ends the stream. */
   void follow(RoutingContext request) {
-    if (streams.size() >= MOST_STREAMS) {
-      throw new Unavailable("this host sends states to " + MOST_STREAMS + " clients, its limit; try again later");
+    if (streams.size() >= mostStreams) {
+      throw new Unavailable("this host sends states to " + mostStreams + " clients, its limit; try again later");
     } else if (request.request().headers().contains(Calls.NUMBER)) {
       throw new BadArguments("a stream is no single call; leave " + Calls.NUMBER + " out");
     }
     streams.add(request.response());
-    request.addEndHandler(over -> streams.remove(request.response()));
-    ask(request, Value.none());
+    try {
+      ask(request, Value.none());
+    } catch (HoldfastException malformed) {
+      streams.remove(request.response());
+      throw malformed;
+    }
   }
 
   private void ask(RoutingContext request, Value seen) {
     HttpServerResponse response = request.response();
-    if (response.closed() || response.ended()) {
-      return;
-    } else if (request.<SignedIn>get(HttpEntrance.SIGNED_IN).isOver()) {
-      response.end();
+    if (isOver(request)) {
       return;
     }
     calls.call(request, "", READ, Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS)))
         .answer().onSuccess(state -> {
           Value number = ((DictValue) state).get("number");
-          // The next call waits for the write: a slow client skips states, and takes no memory.
-          write(response, number.equals(seen) ? Buffer.buffer(":\n\n") : LiveOverview.event("message", state))
-              .onSuccess(written -> ask(request, number));
+          if (!isOver(request)) { // the next call waits for the write: a slow client skips states, and takes no memory
+            write(response, number.equals(seen) ? Buffer.buffer(":\n\n") : LiveOverview.event("message", state))
+                .onSuccess(written -> ask(request, number));
+          }
         }).onFailure(e -> failed(request, seen, (HoldfastException) e));
+  }
+
+  /** Ends the stream if its client has gone, or has signed out. */
+  private boolean isOver(RoutingContext request) {
+    HttpServerResponse response = request.response();
+    boolean isOver = response.closed() || response.ended() || request.<SignedIn>get(HttpEntrance.SIGNED_IN).isOver();
+    if (isOver) {
+      end(response);
+    }
+    return isOver;
   }
 
   private void failed(RoutingContext request, Value seen, HoldfastException error) {
@@ -88,6 +100,7 @@ final class StateRoutes {
       write(request.response(), Buffer.buffer(":\n\n"))
           .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, seen)));
     } else if (!request.response().isChunked()) {
+      streams.remove(request.response());
       HttpAnswers.error(request, error);
     } else {
       write(request.response(), LiveOverview.event("problem", DictValue.of("error", HttpAnswers.details(error))))
@@ -95,14 +108,16 @@ final class StateRoutes {
     }
   }
 
-  private static Future<Void> write(HttpServerResponse response, Buffer event) {
+  private Future<Void> write(HttpServerResponse response, Buffer event) {
     synchronized (response) {
-      return response.closed() || response.ended() ? Future.failedFuture("the stream has ended")
+      Future<Void> written = response.closed() || response.ended() ? Future.failedFuture("the stream has ended")
           : (response.isChunked() ? response : LiveOverview.asEvents(response)).write(event);
+      return written.onFailure(gone -> streams.remove(response));
     }
   }
 
-  private static void end(HttpServerResponse response) {
+  private void end(HttpServerResponse response) {
+    streams.remove(response);
     synchronized (response) {
       if (!response.closed() && !response.ended()) {
         (response.isChunked() ? response : LiveOverview.asEvents(response)).end();
@@ -112,6 +127,6 @@ final class StateRoutes {
 
   /** Ends all streams. Browsers begin them again, at this host or another. */
   void close() {
-    streams.forEach(StateRoutes::end);
+    streams.forEach(this::end);
   }
 }

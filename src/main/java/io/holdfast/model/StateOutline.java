@@ -42,7 +42,16 @@ public record StateOutline(long version, Value components) {
     return new StateOutline(version, outline(TYPES.constructType(record), DEEPEST));
   }
 
+  /** Annotations may store a part whose type has no conversion by itself. Its class must still be deployed. */
   private static Value outline(JavaType type, int depth) {
+    try {
+      return outlineOrFail(type, depth);
+    } catch (RuntimeException unknown) {
+      return Value.none();
+    }
+  }
+
+  private static Value outlineOrFail(JavaType type, int depth) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
       return outline(type.containedTypeOrUnknown(0), depth);

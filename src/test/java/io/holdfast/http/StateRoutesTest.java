@@ -12,6 +12,7 @@ import io.holdfast.access.UsersFile;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Sale;
 import io.holdfast.client.SharedObjects;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -114,6 +115,20 @@ class StateRoutesTest extends HttpHost {
     anaMay(may("sale/a2", "mend_state", "facts"));
     assertThat(mend(ana, "a2", number).status()).isEqualTo(200);
     assertThat(mend(ana, "a2", number).error()).isEqualTo("StaleToken");
+  }
+
+  @Test
+  void streamsHaveALimitAndOneWhoseClientHasGoneDoesNotCount() {
+    HttpOptions options = options();
+    options.stateStreams = 1;
+    HttpEntrance entrance = entrance(options);
+    Program first = stranger(entrance).signedIn();
+    Program second = stranger(entrance).signedIn();
+    await(first.request(HttpMethod.GET, "/api/states/sale%2Fc/live").compose(HttpClientRequest::send)
+        .map(response -> response.exceptionHandler(closed -> { })));
+    assertThat(second.get("/api/states/sail%2F1/live").message()).contains("1 clients, its limit");
+    first.close();
+    eventually("room for a stream", () -> second.get("/api/states/sail%2F1/live").status() == 404);
   }
 
   @Test

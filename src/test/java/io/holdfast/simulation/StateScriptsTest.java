@@ -69,6 +69,19 @@ class StateScriptsTest {
   }
 
   @Test
+  void onlySoManyPagesWaitAtAHost() {
+    script(cluster -> {
+      SimulatedHost at = cluster.follower();
+      List<Future<Value>> pages = IntStream.range(0, 1_000)
+          .mapToObj(each -> cluster.command(at, "actor_states", Value.of("courier/"))).toList();
+      cluster.world.until("all are answered", 60_000, () -> pages.stream().allMatch(Future::isComplete));
+      assertThat(pages).filteredOn(Future::failed).isNotEmpty()
+          .allMatch(page -> page.cause().getMessage().contains("64 searches wait"));
+      cluster.world.await("a page", cluster.command(at, "actor_states", Value.of("courier/")));
+    });
+  }
+
+  @Test
   void aReaderWaitsThroughAFailoverAndAMendTakesEffectOnce() {
     script(PARTITIONS, cluster -> {
       SimulatedHost at = caller(cluster);

@@ -27,6 +27,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
+import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -88,10 +89,16 @@ final class StateService {
         Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
         asked.data().trace()));
     actors.route(call);
-    return call.answer().recover(e -> Future.failedFuture(!(e instanceof NoSuchOperation) ? e
-        : e.getMessage().startsWith(ActorNames.type(actor) + " ") && actors.reserves(actor) && !directory.isAlone()
-            ? new Unavailable(TOO_OLD)
-            : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations")));
+    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation ? lacks(actor, e) : e));
+  }
+
+  /** The error begins with the type of the object. Only that of an actor is also the beginning of its name. */
+  private HoldfastException lacks(String actor, Throwable operation) {
+    String type = ActorNames.type(actor);
+    boolean isActor = operation.getMessage().startsWith(type + " ") && (actors.reserves(actor)
+        || BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(type)));
+    return isActor && !directory.isAlone() ? new Unavailable(TOO_OLD)
+        : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations");
   }
 
   // ---------------------------------------------------------------- searches
