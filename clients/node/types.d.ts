@@ -882,8 +882,8 @@ export interface SharedPool<V = any> extends SharedObject {
   /**
    * Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
    * pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms, internal,
-   * tasks}; those of the latest offer count, with the internal methods and tasks of all attached workers. Fails
-   * with ObjectGone if the worker is not attached.
+   * tasks, changes_to, state}; those of the latest offer count, with the internal methods and tasks of all
+   * attached workers. Fails with ObjectGone if the worker is not attached.
    */
   offerActor(type: string, worker: string, described: { doc: string; methods: object }): Promise<void>;
 
@@ -1688,6 +1688,23 @@ export interface Host {
   abortOperation(actor: string): Promise<string | null>;
 
   /**
+   * Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state' is
+   * null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, and returns the
+   * latest state then. Waits for no operation, and needs no class. A user needs the permission to watch the actor.
+   */
+  actorState(actor: string, seen?: Integer | null, wait?: number | null): Promise<{ actor: string; key: string;
+      number: number; version: number; state: any | null }>;
+
+  /**
+   * Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. Returns at most
+   * 'limit' (1 to 1000) for which all conditions of 'where' hold. A condition is text such as total>=100, or a
+   * list [path, operator, value]. A page may be short or even empty although 'next' says that more follow; pass
+   * that as 'after'. A user gets only the actors that they may watch.
+   */
+  actorStates(prefix: string, where?: readonly unknown[], after?: string, limit?: Integer): Promise<{ states: ({
+      actor: string; key: string; number: number; version: number; state: any | null })[]; next: string | null }>;
+
+  /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.
    * Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' uses both.
    */
@@ -1788,6 +1805,16 @@ export interface Host {
    */
   list(prefix?: string, type?: string, after?: string, limit?: Integer): Promise<{ objects: ({ name: string; type:
       string; incarnation: number; host: string })[]; next: string | null }>;
+
+  /**
+   * Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
+   * text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole,
+   * and 'version' says which version of the class that is for. 'delete' removes the state and the reminders. Fails
+   * with BadArguments if the result does not fit the class, and with NoSuchObject if the actor has no state. A
+   * user needs the permission for it on the actor's name.
+   */
+  mendState(actor: string, number: Integer, changes?: readonly unknown[], state?: object | null, version?: Integer |
+      null, delete?: boolean): Promise<void>;
 
   /**
    * Returns what is stuck, and why: clients that wait for each other, holders that have gone silent while others

@@ -87,6 +87,22 @@ class HostOperations(Proxy):
         Returns the name of the operation; null if there is none."""
         return self._call("abort_operation", actor)
 
+    def actor_state(self, actor: str, seen: Optional[int] = None,
+                    timeout: Optional[Time] = None) -> Answer[Dict[str, Any]]:
+        """Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state'
+        is null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, and returns the
+        latest state then. Waits for no operation, and needs no class. A user needs the permission to watch the
+        actor."""
+        return self._call("actor_state", actor, seen, in_ms(timeout))
+
+    def actor_states(self, prefix: str, where: Optional[List[Any]] = None, after: str = '',
+                     limit: int = 100) -> Answer[Dict[str, Any]]:
+        """Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. Returns at most
+        'limit' (1 to 1000) for which all conditions of 'where' hold. A condition is text such as total>=100, or a list
+        [path, operator, value]. A page may be short or even empty although 'next' says that more follow; pass that as
+        'after'. A user gets only the actors that they may watch."""
+        return self._call("actor_states", prefix, [] if where is None else where, after, limit)
+
     def backup(self) -> Answer[Dict[str, Any]]:
         """Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of
         sessions. Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' uses
@@ -177,6 +193,16 @@ class HostOperations(Proxy):
         after 'after'. Unless 'type' is empty, lists only objects of that type. A page may be short or even empty
         although 'next' says that more follow."""
         return self._call("list", prefix, type, after, limit)
+
+    def mend_state(self, actor: str, number: int, changes: Optional[List[Any]] = None,
+                   state: Optional[Dict[Any, Any]] = None, version: Optional[int] = None,
+                   delete: bool = False) -> Answer[None]:
+        """Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
+        text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole, and
+        'version' says which version of the class that is for. 'delete' removes the state and the reminders. Fails with
+        BadArguments if the result does not fit the class, and with NoSuchObject if the actor has no state. A user needs
+        the permission for it on the actor's name."""
+        return self._call("mend_state", actor, number, [] if changes is None else changes, state, version, delete)
 
     def overview(self) -> Answer[Dict[str, Any]]:
         """Returns what is stuck, and why: clients that wait for each other, holders that have gone silent while others
@@ -1390,8 +1416,8 @@ class PoolOperations(ObjectOperations, Generic[V]):
     def offer_actor(self, type: str, worker: str, described: Dict[str, Any]) -> Answer[None]:
         """Lets an attached worker run the actors of a type, and makes the type known to all hosts. Hosts use only the
         pool 'workers' for their actors. 'described' may have 'rules', {handles_refusals, time_limit_ms, internal,
-        tasks}; those of the latest offer count, with the internal methods and tasks of all attached workers. Fails with
-        ObjectGone if the worker is not attached."""
+        tasks, changes_to, state}; those of the latest offer count, with the internal methods and tasks of all attached
+        workers. Fails with ObjectGone if the worker is not attached."""
         return self._call("offer_actor", type, worker, described)
 
     def offered(self) -> Answer[Dict[str, Any]]:

@@ -36,8 +36,8 @@ final class HostKeeper implements Keeper {
 
   /** A host with a journal. */
   static Host durable(Vertx vertx, JournalOptions options) {
-    return join(Host.start(vertx, new HostOptions().setJournal(DiskJournal.open(options,
-        DiskJournal.Surroundings.of(options.getDirectory(), HostKeeper::inOneBurst, progress -> { })))));
+    return join(Host.start(vertx, new HostOptions().setMaxObjects(Integer.MAX_VALUE).setJournal(DiskJournal.open(
+        options, DiskJournal.Surroundings.of(options.getDirectory(), HostKeeper::inOneBurst, progress -> { })))));
   }
 
   /** A host without. */
