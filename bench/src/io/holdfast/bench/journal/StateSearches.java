@@ -61,7 +61,7 @@ public final class StateSearches {
   private void fill(int count, IntFunction<String> keys) {
     for (int done = 0; done < count; done += CALLS_OF_ROUND) { // each wait has a time limit
       int first = done;
-      Fill.run(vertx, Math.min(CALLS_OF_ROUND, count - done), 4 * IN_FLIGHT,
+      Fill.run(vertx, Math.min(CALLS_OF_ROUND, count - done), IN_FLIGHT,
           key -> objects.actor(Tally.class, keys.apply(first + key)).add(1));
     }
     Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");

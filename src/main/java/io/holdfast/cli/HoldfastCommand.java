@@ -57,10 +57,10 @@ import picocli.CommandLine.Command;
     })
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
-      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class, StateCommand.class,
-      FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class, ReloadCommand.class,
-      WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class, DemoCommand.class,
-      CompletionCommand.class);
+      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
+      StateCommand.class, FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
+      ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
+      DemoCommand.class, CompletionCommand.class);
 
   /** The command line with all commands. */
   static CommandLine line() {
