@@ -4,7 +4,7 @@ import static io.holdfast.cli.ServedShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Sale;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast state} at a host that the launcher has started. */
-@LongTest
+@ReleaseTest
 class StateCommandIT {
   @Test
   void aStateIsShownFoundMendedAndDeleted(@TempDir Path directory) throws Exception {
