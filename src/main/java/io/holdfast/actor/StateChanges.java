@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateSet;
@@ -14,6 +15,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The messages of {@link ChangesTo}. They are plain ones, so hosts of version 0.3 keep and deliver them, too. */
 final class StateChanges {
@@ -65,10 +67,12 @@ final class StateChanges {
   /** A drop takes the outbox with it, so the consumer would keep the actor for ever. */
   static void requireMayDrop(LoadedActor actor) {
     ActorData data = actor.object().data();
-    if (queueOf(actor) != null && actor.runtime.whyEnded() == null && (data.state() != null || data.outbox().stream()
-        .map(MessageSent::call).anyMatch(call -> isOne(call, actor.name(), actor.code())))) {
+    if (queueOf(actor) != null && actor.runtime.whyEnded() == null && (data.state() != null
+        || Stream.concat(data.outbox().stream().map(MessageSent::call), data.failed().stream().map(MessageFailed::call))
+            .anyMatch(call -> isOne(call, actor.name(), actor.code())))) {
       throw new BadArguments("'" + actor.name() + "' sends its changes to '" + queueOf(actor) + "', which would not "
-          + "hear of a drop. Delete its state with 'holdfast state NAME --delete', and drop it when that has arrived");
+          + "hear of a drop. Delete its state with 'holdfast state NAME --delete', and drop it when 'holdfast failed' "
+          + "has no change of it that waits or has failed");
     }
   }
 }

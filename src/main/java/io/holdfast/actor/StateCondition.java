@@ -25,10 +25,12 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
 final class StateCondition {
   static final int MOST = 16;
   private static final int LARGEST = 4_096;
+  private static final int MOST_NAMED = 50;
   private static final List<String> OPERATORS = List.of("=", "==", "!=", "<", "<=", ">", ">=");
   private static final Pattern WRITTEN = Pattern.compile("([^=!<>]+)(==|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
   private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]*");
@@ -47,6 +50,7 @@ final class StateCondition {
   private final boolean mayBeUnknown;
   private final String operator;
   private final StateOutline outline; // null without a class
+  private final Value ofPart; // its outline
   private final Value value;
   private final boolean isWord; // it has no quotes, so it may also mean what it spells
   // What the value can be compared with; each may be null.
@@ -59,6 +63,7 @@ final class StateCondition {
   private boolean wasFound;
   private boolean beginningWasFound;
   private boolean wasCompared;
+  private boolean wasEqual;
   private Value other; // could not be compared
 
   private StateCondition(Value where, String operator, Value given, boolean isWritten, StateOutline outline) {
@@ -68,8 +73,9 @@ final class StateCondition {
     this.outline = outline;
     String word = isWritten ? ((StringValue) given).value() : null;
     Value exact = !isWritten ? given : word.equals("null") ? Value.none() : StateWords.json(word);
-    Value constant = outline == null || !((exact == null ? given : exact) instanceof StringValue name) ? null
-        : StateWords.constant(name.value(), path.outlineIn(outline.components()));
+    ofPart = outline == null ? Value.none() : path.outlineIn(outline.components());
+    Value constant = (exact == null ? given : exact) instanceof StringValue name
+        ? StateWords.constant(name.value(), ofPart) : null;
     value = constant != null ? constant : exact != null ? exact : given;
     if (Weight.of(value, LARGEST + 1) > LARGEST || !isFlat(value, StateOutline.DEEPEST)) {
       throw tooLarge();
@@ -79,8 +85,8 @@ final class StateCondition {
     String spelled = plain instanceof String own ? own : "";
     OffsetDateTime spelledTime = StateWords.time(spelled);
     text = plain instanceof String ? Value.of(spelled) : null;
-    // Java stores the constants of enums in lower case, and without the class nobody knows which texts are such.
-    lowerCase = isWord && outline == null && CONSTANT.matcher(spelled).matches()
+    // Java stores the constants of enums in lower case, and without an outline nobody knows which texts are such.
+    lowerCase = isWord && ofPart == Value.none() && CONSTANT.matcher(spelled).matches()
         ? Value.of(spelled.toLowerCase(Locale.ROOT)) : null;
     number = plain instanceof BigDecimal own ? own : StateWords.number(spelled);
     time = plain instanceof Instant own ? own : spelledTime == null ? null : spelledTime.toInstant();
@@ -158,8 +164,9 @@ final class StateCondition {
     beginningWasFound = beginningWasFound || path.beginsIn(state);
     Value part = found == null ? Value.none() : found;
     Integer order = order(part);
-    wasCompared |= order != null;
-    other = order == null && part != Value.none() ? part : other;
+    wasCompared = wasCompared || order != null && !isTextByMistake(part) || order == null && isOfKindOf(part);
+    wasEqual |= order != null && order == 0;
+    other = wasCompared || part == Value.none() ? other : part;
     return switch (operator) {
       case "<" -> order != null && order < 0;
       case "<=" -> order != null && order <= 0;
@@ -169,12 +176,36 @@ final class StateCondition {
     };
   }
 
+  /** A number or a time that Python has stored as text, and a word that is neither. */
+  private boolean isTextByMistake(Value part) {
+    return isWord && isByOrder() && number == null && time == null && part instanceof StringValue stored
+        && (StateWords.number(stored.value()) != null || StateWords.time(stored.value()) != null);
+  }
+
+  /** Whether it could equal a part with which it has no order. */
+  private boolean isOfKindOf(Value part) {
+    Object stored = isByOrder() ? null : plain(part);
+    return !isByOrder() && part != Value.none() && (!isWord || text == null || !(stored instanceof BigDecimal
+        || stored instanceof Instant || stored instanceof Duration || stored instanceof Boolean && !isFlag()));
+  }
+
+  private boolean isFlag() {
+    return value.equals(Value.of("true")) || value.equals(Value.of("false"));
+  }
+
+  private boolean isByOrder() {
+    return "<>".indexOf(operator.charAt(0)) >= 0;
+  }
+
   /** Null if the two have no order. */
   private Integer order(Value part) {
     if (part instanceof StringValue stored) {
       return orderOfText(stored);
     } else if (part instanceof FloatValue real && Double.isInfinite(real.value()) && number != null) {
       return real.value() > 0 ? 1 : -1;
+    } else if (part instanceof FloatValue real && number != null && ofPart.equals(StateOutline.FLOAT)
+        && real.value() == number.floatValue()) { // 0.1f is stored as 0.10000000149011612
+      return 0;
     }
     Object stored = plain(part);
     if (stored instanceof BigDecimal own && number != null) {
@@ -217,10 +248,15 @@ final class StateCondition {
     } else if (!beginningWasFound && !mayBeUnknown && !components.isEmpty()) {
       throw path.unknown(components, ADVICE);
     }
-    if (!wasCompared && other != null && "<>".indexOf(operator.charAt(0)) >= 0) {
-      throw new BadArguments("'" + path + "' has a value of the type " + other.typeName() + ", which has no order with "
-          + HoldfastException.shortened(value.toString()) + "; write a number as 12.5, a time as 2026-12-01T10:00Z "
-          + "and a duration as PT10M");
+    List<Value> constants = mayBeUnknown || !isWord || text == null ? null : StatePath.items(ofPart);
+    if (constants != null && !wasEqual) { // states of an earlier version may have others
+      throw new BadArguments("'" + path + "' is an enum that has no " + HoldfastException.shortened(value.toString())
+          + "; it has " + constants.stream().limit(MOST_NAMED).map(StatePath::items).filter(Objects::nonNull)
+              .flatMap(pair -> pair.stream().limit(1)).map(String::valueOf).collect(Collectors.joining(", ")) + ADVICE);
+    } else if (!wasCompared && other != null && (isByOrder() || !mayBeUnknown)) {
+      throw new BadArguments("'" + path + "' has a value of the type " + other.typeName() + ", which cannot be "
+          + "compared with " + HoldfastException.shortened(value.toString()) + "; write a number as 12.5, a time as "
+          + "2026-12-01T10:00Z, a duration as PT10M, and text in double quotes");
     }
   }
 }

@@ -119,7 +119,7 @@ final class StateMending {
       }
       StatePath path = StatePath.of(parts.get(0));
       Value value = parts.size() == 2 ? parts.get(1) : written == null ? null
-          : StateWords.value(written.substring(written.indexOf('=') + 1),
+          : StateWords.value(written.substring(written.indexOf('=') + 1).strip(),
               isOutlined ? path.outlineIn(components) : StateWords.outlineOf(path.in(state)));
       if (value != null && path.in(state) == null) {
         path.requireIn(components, "");

@@ -56,7 +56,7 @@ final class StateReads {
     try {
       shard.table().requireOpen();
       asked = StateCalls.argument(call, StateCalls.StateRead.class);
-      if (count >= MOST_WAITING) {
+      if (count >= (asked.waitMs() > 0 && asked.seen().isPresent() ? MOST_WAITING : 2 * MOST_WAITING)) {
         throw new Unavailable(MOST_WAITING + " calls wait for states on this event loop, the limit; try again later");
       }
     } catch (HoldfastException refused) {

@@ -21,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <ul>
  * <li>a dict: the outlines of a record's components, or under {@link #EACH} that of the items of a list or a map;
  * <li>a list of pairs: the name and the stored value of each constant of an enum;
- * <li>{@link #TEXT}, {@link #DECIMAL} or {@link #TIME};
+ * <li>{@link #TEXT}, {@link #DECIMAL}, {@link #FLOAT} or {@link #TIME};
  * <li>null: anything else.
  * </ul>
  *
@@ -32,6 +32,8 @@ public record StateOutline(long version, Value components) {
   public static final Value EACH = Value.of("*");
   public static final Value TEXT = Value.of("text");
   public static final Value DECIMAL = Value.of("decimal");
+  /** Of 32 bits. */
+  public static final Value FLOAT = Value.of("float");
   public static final Value TIME = Value.of("time");
   /** The most parts of a path into a state. */
   public static final int DEEPEST = 8;
@@ -62,6 +64,8 @@ public record StateOutline(long version, Value components) {
       return TEXT;
     } else if (raw == BigDecimal.class) {
       return DECIMAL;
+    } else if (raw == float.class || raw == Float.class) {
+      return FLOAT;
     } else if (raw == Instant.class || raw == OffsetDateTime.class || raw == Date.class) {
       return TIME;
     } else if (depth > 0 && type.isContainerType()) {

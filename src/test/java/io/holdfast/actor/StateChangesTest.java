@@ -106,7 +106,12 @@ class StateChangesTest {
       });
       sales.sale(1).end();
       assertThat(sales.call("1", "drop", Arguments.none()).failed()).isTrue();
+      sales.host.stub(Sale.CHANGES, call -> Integer.parseInt("refused"));
+      sales.rest();
+      assertThat(sales.table.use().get(0).kept()).isOne();
+      assertThat(sales.call("1", "drop", Arguments.none()).failed()).as("beside a deletion that has failed").isTrue();
       sales.host.stub(Sale.CHANGES, call -> null);
+      sales.done(new ActorRepair(sales.table).retry("sale/1", ""));
       sales.rest();
       sales.done(sales.call("1", "drop", Arguments.none()));
     }

@@ -1,11 +1,13 @@
 package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.StateOutline;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -18,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -85,13 +88,30 @@ class StateSearchTest {
     List<Value> where = List.of(Value.of("total<10"), Value.of("placed<2026-12-01T10:00Z"), Value.of("lines.0=1.5"),
         Value.of("lines.1=true"), Value.from(List.of("total", "=", 9.5)));
     assertThat(StateCondition.of(where, null)).allMatch(condition -> condition.holdsFor(state));
+    assertThat(StateCondition.of(List.of(Value.of("placed<yesterday"), Value.of("total>9,40")), null))
+        .allSatisfy(slip -> {
+          slip.holdsFor(state);
+          assertThatThrownBy(() -> slip.requireSensible(Set.of())).hasMessageContaining("cannot be compared");
+        });
+  }
+
+  record Rated(float rate) {
+  }
+
+  @Test
+  void aFloatEqualsTheNumberThatWasWrittenForIt() {
+    assertThat(StateCondition.of(List.of(Value.of("rate=0.1"), Value.of("rate<=0.1"), Value.of("rate>0.09")),
+        StateOutline.of(1, Rated.class))).allMatch(each -> each.holdsFor(DictValue.of("rate", (double) 0.1f)));
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       status=PAID          | no component 'status'; it has count, items, note, placed_at, stage, total, town.
       town.city=Ulm        | no component 'town.city'; there it has name, zip.
-      placed_at<yesterday  | has no order with 'yesterday'
+      placed_at<yesterday  | cannot be compared with 'yesterday'
+      placed_at!=yesterday | cannot be compared with 'yesterday'
+      count=5,7            | cannot be compared with '5,7'
+      stage!=CANCELED      | has no 'CANCELED'; it has 'PAYING', 'PAID', 'CANCELLED'
       count                | is not a condition
       count=>1             | is not a condition
       town..zip=1          | is not a path
@@ -115,7 +135,7 @@ class StateSearchTest {
       assertThat(sales.page("", 10, where).cause()).isInstanceOf(TooLarge.class);
     }
     assertThat(keys("note=a=b or 1=1")).isEmpty();
-    assertThat(keys("count=1e999999999")).isEmpty();
+    assertThat(sales.page("", 10, "count=1e999999999").cause()).isInstanceOf(BadArguments.class);
   }
 
   @Test

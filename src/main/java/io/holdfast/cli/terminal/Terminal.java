@@ -66,7 +66,8 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
   }
 
   public static String oneLine(String message) {
-    return message == null ? "" : message.replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{Cntrl}", "?");
+    return message == null ? "" : message.replaceAll("\\s*\\R\\s*", " ")
+        .replaceAll("[\\p{Cc}\\u202A-\\u202E\\u2066-\\u2069]", "?"); // these turn the rest of a line around
   }
 
   /** Prints one line to standard error. */

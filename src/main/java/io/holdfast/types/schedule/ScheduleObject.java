@@ -135,6 +135,8 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
     }
     if (plan.call().object().isEmpty() || plan.call().op().isEmpty()) {
       throw new BadArguments("'call' needs the names of an object and of one of its operations");
+    } else if (plan.call().op().equals("$mend") || plan.call().op().equals("$state")) { // they would pass the audit log
+      throw new BadArguments("only the host calls " + plan.call().op() + "; plan an operation of the actor");
     }
     requireFit(plan.call());
     Job before = state.jobs.get(plan.name());

@@ -325,6 +325,8 @@ class ScheduleObjectTest {
     assertThat(failure("at", "x", kit.clock().wallMs() * 1_000, PUT)).isInstanceOf(BadArguments.class);
     assertThat(failure("at", "x", 1, DictValue.of("object", "", "op", "create", "args", List.of())))
         .isInstanceOf(BadArguments.class);
+    assertThat(failure("at", "x", 1, DictValue.of("object", "order/1", "op", "$mend", "args", List.of())))
+        .isInstanceOf(BadArguments.class);
     assertThat(failure("at", "x", 1, DictValue.of("object", "jobs", "op", "put", "args", 7)))
         .isInstanceOf(BadArguments.class).hasMessageContaining("'args'");
     assertThat(call("jobs")).isEqualTo(Value.list());
