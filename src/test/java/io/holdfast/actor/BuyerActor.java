@@ -25,7 +25,11 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   }
 
   public PlannedTask bank(Consumer<Bank> call) {
-    return task(Bank.class, call);
+    return plan(Bank.class, call);
+  }
+
+  public <T> PlannedTask plan(Class<T> type, Consumer<T> call) {
+    return task(type, call);
   }
 
   public PlannedRequest<String> textOf(ObjectCall call) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Buyer;
+import io.holdfast.actor.BuyerActor;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
@@ -50,6 +52,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,6 +193,23 @@ class TracingIT {
     assertThat(traceOfNext().get("traceparent")).contains(TRACE);
     assertThat(vertx.eventBus().request("holdfast.object.order/1", JsonObject.of("op", "facts", "args",
         JsonArray.of(0))).await().body()).as("what watchers get").asString().doesNotContain(TRACE);
+  }
+
+  interface Alarm {
+    void ring();
+  }
+
+  @Test
+  void itGoesOnThroughATaskAndItsContinuation() {
+    Queue<Consumer<BuyerActor>> steps = new ConcurrentLinkedQueue<>(List.of(actor ->
+        actor.plan(Alarm.class, Alarm::ring).then(Buyer::done)));
+    vertx.deployVerticle(Actors.of(BuyerActor.class, () -> new BuyerActor(steps))
+        .withTasks(Alarm.class, () -> sdk.getTracer("shop").spanBuilder("rings").startSpan().end())).await();
+    vertx.eventBus().request("holdfast.object.buyer/1", JsonObject.of("op", "run"),
+        new DeliveryOptions().addHeader("traceparent", PARENT)).await();
+    assertThat(List.of(span("alarm/ring"), span("buyer/done"))).extracting(SpanData::getParentSpanId)
+        .containsOnly(span("buyer/run").getSpanId());
+    assertThat(span("rings", SpanKind.INTERNAL).getParentSpanId()).isEqualTo(span("alarm/ring").getSpanId());
   }
 
   @Test
