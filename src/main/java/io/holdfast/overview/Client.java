@@ -1,5 +1,9 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.AbsentIfEmpty;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A client of the host or its cluster.
  *
@@ -16,14 +20,40 @@ package io.holdfast.overview;
  * @param holds how many locks, permits and queue items it holds
  * @param waits how many of its calls wait
  * @param calls how many calls it has made; 0 for a client in the JVM of a host, whose calls are not counted
+ * @param worker only in an overview, where one client stands for all connections of a worker, with their counts
  */
 public record Client(String client, String name, String language, String address, String user, String node,
-    boolean oneTask, long connectedMs, long silentMs, int holds, int waits, long calls) {
+    boolean oneTask, long connectedMs, long silentMs, int holds, int waits, long calls,
+    @AbsentIfEmpty Optional<Worker> worker) {
+
+  /**
+   * A worker of a pool.
+   *
+   * @param offers the first of its types of actors, tasks, classes and functions, as in "actor cart"
+   * @param more how many others it offers
+   */
+  public record Worker(String name, List<String> offers, int more, int connections) {
+  }
+
+  /** A client that is no worker. */
+  public Client(String client, String name, String language, String address, String user, String node,
+      boolean oneTask, long connectedMs, long silentMs, int holds, int waits, long calls) {
+    this(client, name, language, address, user, node, oneTask, connectedMs, silentMs, holds, waits, calls,
+        Optional.empty());
+  }
 
   /** The same with these counts. */
   public Client with(int held, int waiting) {
     return new Client(client, name, language, address, user, node, oneTask, connectedMs, silentMs, held, waiting,
-        calls);
+        calls, worker);
+  }
+
+  /** This client as a worker. @param all the connections of that, with this one */
+  Client as(Use.Worker one, List<Client> all) {
+    return new Client(client, name, language, address, user, node, oneTask, connectedMs,
+        all.stream().mapToLong(Client::silentMs).min().orElse(silentMs), all.stream().mapToInt(Client::holds).sum(),
+        all.stream().mapToInt(Client::waits).sum(), all.stream().mapToLong(Client::calls).sum(),
+        Optional.of(new Worker(one.name(), one.offers(), one.more(), all.size())));
   }
 
   /** The name for a sentence. */

@@ -191,11 +191,30 @@ public final class OverviewBuilder {
 
   /** First the causes of what is stuck, then those who hold and wait for most. */
   private List<Client> clients(int most) {
+    Map<String, Client> rows = withWorkers();
     Stream<Client> causes = stuck.stream().flatMap(one -> one.clients().stream()).filter(clients::containsKey)
-        .map(clients::get);
-    Stream<Client> others = clients.values().stream()
+        .map(id -> rows.getOrDefault(id, clients.get(id)));
+    Stream<Client> others = rows.values().stream()
         .sorted(Comparator.comparingInt((Client client) -> client.holds() + client.waits()).reversed()
             .thenComparing(Comparator.comparingLong(Client::calls).reversed()));
     return Stream.concat(causes, others).distinct().limit(most).toList();
+  }
+
+  /** The clients by their ids, with one for all connections of a worker. One that holds something stays its own. */
+  private Map<String, Client> withWorkers() {
+    Map<List<String>, Use.Worker> workers = new LinkedHashMap<>(); // a process may attach several under its name
+    objects.stream().flatMap(object -> object.use().orElse(null) instanceof Use.Pool pool ? pool.workers().stream()
+        : Stream.empty()).filter(worker -> clients.containsKey(worker.clients().get(0))).forEach(worker -> {
+          Client first = clients.get(worker.clients().get(0));
+          workers.merge(List.of(worker.name(), first.user(), first.address().replaceFirst(":\\d+$", "")), worker,
+              Use.Worker::plus);
+        });
+    Map<String, Client> rows = new LinkedHashMap<>(clients);
+    for (Use.Worker worker : workers.values()) {
+      List<Client> all = worker.clients().stream().filter(clients::containsKey).map(clients::get).toList();
+      all.stream().filter(client -> client.holds() == 0).forEach(client -> rows.remove(client.client()));
+      rows.put(all.get(0).client(), all.get(0).as(worker, all));
+    }
+    return rows;
   }
 }

@@ -1,7 +1,9 @@
 package io.holdfast.overview;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What some types tell about how they are used, besides who holds them and who waits. */
 public sealed interface Use {
@@ -68,8 +70,19 @@ public sealed interface Use {
    * @param running calls that workers run
    * @param over how many have ended since the pool was made
    * @param unfit those of the waiting calls that no attached worker can run
+   * @param workers perhaps not all; never null
    */
-  record Pool(long waiting, long running, long over, Optional<Unfit> unfit) implements Use {
+  record Pool(long waiting, long running, long over, Optional<Unfit> unfit, List<Worker> workers) implements Use {
+    /** Hosts of version 0.3 tell no workers. */
+    public Pool {
+      workers = workers == null ? List.of() : workers;
+    }
+
+    /** A pool that tells no workers. */
+    public Pool(long waiting, long running, long over, Optional<Unfit> unfit) {
+      this(waiting, running, over, unfit, List.of());
+    }
+
     /** A pool whose workers can run all its calls. */
     public Pool(long waiting, long running, long over) {
       this(waiting, running, over, Optional.empty());
@@ -78,6 +91,18 @@ public sealed interface Use {
     @Override
     public long progress() {
       return over;
+    }
+  }
+
+  /**
+   * A worker of a pool, as {@link Client.Worker} shows it.
+   *
+   * @param clients the ids of its connections; first the one that has attached it
+   */
+  record Worker(String name, List<String> offers, int more, List<String> clients) {
+    Worker plus(Worker other) {
+      return new Worker(name, Stream.concat(offers.stream(), other.offers.stream()).distinct().sorted().toList(),
+          more + other.more, Stream.concat(clients.stream(), other.clients.stream()).distinct().toList());
     }
   }
 

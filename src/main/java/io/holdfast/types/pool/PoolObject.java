@@ -291,6 +291,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     WorkerThread thread = worker.thread(ofThread, this::openOnLook);
     done.forEach(answer -> answered(worker, session, answer));
     takers.add(session);
+    worker.sessions().add(session);
     return most == 0
         ? worker.listeners().enterOr(wait, () -> worker.hasNews(thread), List::of,
             () -> handOut(worker, thread, session, 0))
@@ -561,6 +562,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   protected void sessionEnded(String session) {
     workers.all().stream().filter(worker -> worker.isOf(session)).forEach(this::detach);
     if (takers.remove(session)) {
+      workers.all().forEach(worker -> worker.sessions().remove(session));
       tasks.taken(task -> task.isTakenBy(session)).forEach(this::lose);
       methods.lost(task -> task.isTakenBy(session));
     }
@@ -687,7 +689,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
 
   @Override
   protected Use use() {
-    return new Use.Pool(tasks.waiting(), tasks.taken(), over, unfit());
+    return new Use.Pool(tasks.waiting(), tasks.taken(), over, unfit(), workers.shown());
   }
 
   /** The calls that all workers have declined, and those of actors without a worker. */

@@ -2,7 +2,9 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ClientId;
 import io.holdfast.object.WaitLine;
+import io.holdfast.overview.Use;
 import io.holdfast.types.pool.PoolFact.ActorOffered;
 import io.holdfast.types.pool.PoolFact.InternalsOffered;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
@@ -27,6 +29,7 @@ final class PoolWorker {
   private static final int MOST_ABANDONED = 10_000;
   private static final int MOST_THREADS = 1_000;
   private static final int LONGEST_NAME = 255;
+  private static final int MOST_OFFERS_SHOWN = 6;
   /** Methods of one type of actors at a time, so that slow ones leave threads to the other types. */
   private static final int MOST_OF_TYPE = 256;
 
@@ -41,6 +44,7 @@ final class PoolWorker {
   private final WaitLine farewell;
   private final Set<Long> abandoned = new LinkedHashSet<>(); // calls that it runs and nobody waits for
   private final Map<String, Integer> methods = new HashMap<>(); // that it runs, by the type of their actors
+  private final Set<String> sessions = new LinkedHashSet<>(); // that take its calls, or have attached it
   private int suspects;
   private int running;
   private boolean leaving;
@@ -56,6 +60,7 @@ final class PoolWorker {
    */
   PoolWorker(WorkerAttached attached, WaitLine takers, WaitLine listeners, WaitLine mourners, WaitLine farewell) {
     this.attached = attached;
+    sessions.add(attached.session());
     any = new WorkerThread(takers);
     this.listeners = listeners;
     this.mourners = mourners;
@@ -119,6 +124,21 @@ final class PoolWorker {
 
   boolean isOf(String ended) {
     return attached.session().equals(ended);
+  }
+
+  Set<String> sessions() {
+    return sessions;
+  }
+
+  Use.Worker shown() {
+    List<String> all = leaving ? List.of() : Stream.of(
+        actors.keySet().stream().map(type -> "actor " + type),
+        internals.values().stream().flatMap(its -> its.tasks().keySet().stream()).distinct().map(its -> "task " + its),
+        functions().stream().map(function -> "function " + function),
+        classes().keySet().stream().map(typeid -> "class " + typeid),
+        Stream.of("functions by value").filter(text -> attached.code())).flatMap(each -> each).toList();
+    return new Use.Worker(name(), all.stream().limit(MOST_OFFERS_SHOWN).toList(),
+        Math.max(0, all.size() - MOST_OFFERS_SHOWN), sessions.stream().limit(MOST_THREADS).map(ClientId::of).toList());
   }
 
   List<String> functions() {

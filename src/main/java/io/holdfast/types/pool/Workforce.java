@@ -1,6 +1,7 @@
 package io.holdfast.types.pool;
 
 import io.holdfast.model.JavaValues;
+import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 /** The workers that are attached to a pool. */
 final class Workforce {
   private static final int MOST_MISSING = 10_000;
+  private static final int MOST_SHOWN = 200;
 
   private final Map<String, PoolWorker> byDigest = new LinkedHashMap<>(); // the longest without a new call first
   private final Map<String, PoolWorker> byId = new HashMap<>(); // of those that have called; saves a digest each time
@@ -67,6 +69,11 @@ final class Workforce {
   /** In the order in which they get calls. */
   List<PoolWorker> all() {
     return new ArrayList<>(byDigest.values());
+  }
+
+  /** For the overview. */
+  List<Use.Worker> shown() {
+    return byDigest.values().stream().limit(MOST_SHOWN).map(PoolWorker::shown).toList();
   }
 
   /** Null when there is none. */
