@@ -91,7 +91,7 @@ class ActorsPageIT {
     browser.await("section:last-child header", "the first 50");
     assertThat(browser.texts("a[href^='#object/']")).hasSize(50);
     browser.find("a[href='#object/stock%2F0']").click();
-    browser.await(".panel dl", "outbox");
+    browser.await(".panel .messages", "None waits");
     assertThat(browser.has(".panel .alarm")).isFalse();
   }
 

@@ -2,7 +2,7 @@
 import { failedAddress } from './failed.js';
 import { html } from './preact.js';
 import { Name, plain } from './names.js';
-import { duration, number } from './words.js';
+import { counted, duration, number } from './words.js';
 
 const NOTABLE_MS = 1000; // a younger message is simply on its way
 
@@ -10,9 +10,17 @@ function Note({ label, event: { text } }) {
   return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
 }
 
-function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: counted, kept,
-  last_failure: failure } }) {
-  const failed = kept || (failure ? counted : 0); // a host of version 0.3 only counts them
+function Tasks({ use: { name, running, waiting, retrying, failed_attempts: failed, last_error: error } }) {
+  return html`
+    <tr class="remark tasks"><td colspan="6"><b>Tasks of <${Name} text=${name} />:</b> ${number(running)} running,
+      ${' '}${number(waiting)} waiting, ${number(retrying)} retrying,${' '}
+      <span class=${failed && retrying ? 'alarm' : ''}>${counted(failed, 'failed attempt', 'failed attempts')}</span>
+      ${error && html`<br />Last error, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
+}
+
+function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: refused, kept,
+  last_failure: failure, tasks } }) {
+  const failed = kept || (failure ? refused : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
     <tbody>
@@ -26,6 +34,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
       </tr>
       ${isLate && html`<${Note} label=${`Longest wait, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
+      ${tasks.map(use => html`<${Tasks} key=${use.name} use=${use} />`)}
       ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">
         <a href=${failedAddress(`${type}/`)}>List, retry or discard them</a></td></tr>`}
     </tbody>`;
@@ -34,7 +43,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
 export function Actors({ overview: { actors } }) {
   return actors.length > 0 && html`
     <section class="actors">
-      <header><h2>Actors</h2><span class="soft">by type, with their messages</span></header>
+      <header><h2>Actors</h2><span class="soft">by type, with their messages and tasks</span></header>
       <table>
         <thead><tr><th>Type</th><th class="number">Actors</th><th class="number">Loaded</th>
           <th class="number">On disk</th><th class="number">Waiting</th><th class="number">Failed</th></tr></thead>

@@ -1,6 +1,7 @@
 /** One client: where it is, and what it holds and waits for. */
 import { Acts } from './act.js';
 import { endSession } from './actions.js';
+import { Offers } from './clients.js';
 import { Dialog } from './dialog.js';
 import { get } from './host.js';
 import { Name, ObjectName, calledOr, objectAddress } from './names.js';
@@ -39,6 +40,7 @@ export function ClientPanel({ client, overview, names, me, onClose }) {
         <p class="soft">client ${client}</p></div>
         <button class="act close" aria-label="Close" onClick=${onClose}>✕</button></div>
       ${about === undefined && html`<p class="alarm">This client is gone.</p>`}
+      ${about?.worker && html`<p class="messages"><${Offers} worker=${about.worker} /></p>`}
       ${about && html`<dl>
         <dt>Address</dt><dd><bdi>${about.address}</bdi></dd>
         <dt>Language</dt><dd><bdi>${about.language || 'unknown'}</bdi></dd>

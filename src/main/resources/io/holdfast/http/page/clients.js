@@ -1,7 +1,14 @@
 /** Clients: who they are, and whether they still talk to the host. */
 import { html } from './preact.js';
-import { Name, calledOr, clientAddress } from './names.js';
-import { number, roughly } from './words.js';
+import { Name, calledOr, clientAddress, plain } from './names.js';
+import { counted, number, roughly } from './words.js';
+
+/** A worker has a connection for each of its threads, and the overview has one row for them all. */
+export function Offers({ worker: { name, offers, more, connections } }) {
+  const all = [...offers, ...more ? [`${number(more)} more`] : []].join(', ') || 'nothing';
+  return html`Worker <${Name} text=${name} /> with ${counted(connections, 'connection', 'connections')} offers${' '}
+    <bdi>${plain(all)}</bdi>`;
+}
 
 export function ClientTable({ clients }) {
   return html`
@@ -10,7 +17,7 @@ export function ClientTable({ clients }) {
         <th>Name</th><th class="wide">Language</th><th class="wide">Address</th><th class="number">Calls</th>
         <th class="number">Last call</th><th class="number">Holds</th><th class="number">Waits</th>
       </tr></thead>
-      <tbody>${clients.map(({ client, name, language, address, calls, silent_ms, holds, waits }) => html`
+      <tbody>${clients.map(({ client, name, language, address, calls, silent_ms, holds, waits, worker }) => html`
         <tr key=${client}>
           <td class="main"><a href=${clientAddress(client)}><${Name} text=${calledOr(name, client)} /></a></td>
           <td class="wide soft"><bdi>${language}</bdi></td>
@@ -19,7 +26,8 @@ export function ClientTable({ clients }) {
           <td class="number soft">${roughly(silent_ms)} ago</td>
           <td class="number">${number(holds)}</td>
           <td class="number">${number(waits)}</td>
-        </tr>`)}
+        </tr>
+        ${worker && html`<tr class="remark worker"><td colspan="7"><${Offers} worker=${worker} /></td></tr>`}`)}
       </tbody>
     </table>`;
 }

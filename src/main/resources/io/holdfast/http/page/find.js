@@ -3,6 +3,7 @@ import { ClientTable } from './clients.js';
 import { get } from './host.js';
 import { html, useEffect, useState } from './preact.js';
 import { ObjectName, objectAddress } from './names.js';
+import { StateSearch } from './search.js';
 
 const MOST = 50;
 const PAUSE_MS = 150; // while somebody types
@@ -24,11 +25,13 @@ function useFound(kind, text) {
   return found;
 }
 
-export function Found({ text }) {
+export function Found({ text, actors }) {
   const { objects, next: moreObjects, problem: objectsProblem } = useFound('objects', text);
   const { clients, next: moreClients, problem: clientsProblem } = useFound('clients', text);
+  const ofActors = [...actors, ...objects].some(({ type }) => text.startsWith(`${type}/`));
   return html`
     <div class="columns">
+      ${ofActors && html`<${StateSearch} key=${text} prefix=${text} />`}
       <section aria-live="polite">
         <header><h2>Clients</h2><span class="soft">${moreClients ? `the first ${clients.length}` : ''}</span></header>
         ${clients.length ? html`<${ClientTable} clients=${clients} />`

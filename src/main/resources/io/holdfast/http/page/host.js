@@ -2,30 +2,44 @@
 
 /** An answer of the host that is not a result. Its message is a sentence for people. */
 export class HostError extends Error {
-  constructor(status, message) {
+  constructor(status, message, code) {
     super(message);
     this.status = status; // 0 if there was no answer
+    this.code = code;
   }
 }
 
-async function request(method, address, body) {
+function jsonIn(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null; // a proxy may answer with something else
+  }
+}
+
+/** Sends JSON as text, and returns that of the answer: see exact.js. */
+export async function exactly(method, address, body) {
   const options = { method };
   if (body !== undefined) {
     options.headers = { 'Content-Type': 'application/json' };
-    options.body = JSON.stringify(body);
+    options.body = body;
   }
   let answer;
+  let text;
   try {
     answer = await fetch(address, options);
+    text = await answer.text();
   } catch {
     throw new HostError(0, 'The host does not answer.');
   }
-  const said = await answer.json().catch(() => null); // a proxy may answer with something else
   if (!answer.ok) {
-    throw new HostError(answer.status, said?.error?.message ?? `The host answered ${answer.status}.`);
+    const error = jsonIn(text)?.error;
+    throw new HostError(answer.status, error?.message ?? `The host answered ${answer.status}.`, error?.code);
   }
-  return said;
+  return text;
 }
+
+const request = (method, address, body) => exactly(method, address, JSON.stringify(body)).then(jsonIn);
 
 /** Asks once more if there is no answer: a browser cuts all connections when its network changes. */
 export const get = address => request('GET', address)

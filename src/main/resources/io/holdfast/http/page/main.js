@@ -116,7 +116,7 @@ function Page({ me, onSignedOut }) {
       ${alarm}
       <main class=${trouble ? 'old' : null}>
         <${Headline} overview=${overview} names=${names} past=${past} />
-        ${kind === 'find' ? html`<${Found} text=${text} />`
+        ${kind === 'find' ? html`<${Found} text=${text} actors=${overview.actors} />`
           : html`<${Everything} overview=${overview} names=${names} me=${me} />`}
       </main>
       ${address.kind === 'object' && html`<${ObjectPanel} key=${address.name} name=${address.name} names=${names}

@@ -1,14 +1,16 @@
 /** One object: who holds it and who waits, what it says about itself, and what this user may do with it. */
 import { Acts } from './act.js';
 import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
+import { Calling } from './calling.js';
 import { Dialog } from './dialog.js';
-import { failedAddress } from './failed.js';
 import { Jobs } from './jobs.js';
 import { ObjectName, Sentence } from './names.js';
 import { useObject } from './object-news.js';
+import { PENDING, Pending } from './pending.js';
 import { Holders, Waiting } from './people.js';
 import { html } from './preact.js';
 import { Depth } from './queues.js';
+import { ActorState } from './state.js';
 import { timeOfDay } from './words.js';
 
 const SAID_ELSEWHERE = new Set(['name', 'type', 'incarnation', 'operations', 'options', 'facts', 'waiting', 'watching',
@@ -16,10 +18,11 @@ const SAID_ELSEWHERE = new Set(['name', 'type', 'incarnation', 'operations', 'op
 const QUEUES = new Set(['queue', 'joinable_queue']);
 const MOST_ENDS = 3; // buttons that end sessions
 
-function Details({ about }) {
-  const all = Object.entries({ ...about.options, ...about }).filter(([key]) => !SAID_ELSEWHERE.has(key));
+function Details({ about, isActor }) {
+  const all = Object.entries({ ...about.options, ...about })
+    .filter(([key]) => !SAID_ELSEWHERE.has(key) && !(isActor && PENDING.includes(key)));
   return html`
-    <h3>State</h3>
+    <h3>${isActor ? 'Details' : 'State'}</h3>
     <dl>${all.map(([key, value]) => html`<dt>${key.replaceAll('_', ' ')}</dt>
       <dd><bdi>${typeof value === 'string' ? value : JSON.stringify(value)}</bdi></dd>`)}</dl>`;
 }
@@ -47,6 +50,8 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
   const queue = overview.queues.find(one => one.name === name);
   const troubles = overview.stuck.filter(({ objects }) => objects.includes(name));
   const showsJobs = object?.type === 'schedule' && may.has('jobs');
+  const isActor = object?.incarnation === 0;
+  const callable = object?.operations.filter(operation => operation.may);
   const actions = object ? [
     ...(who?.holders ?? []).filter(({ kind }) => kind !== 'job' && kind !== 'operation')
       .slice(0, MOST_ENDS).map(({ client }) => endSession(client, overview, names, me)),
@@ -66,12 +71,14 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
       ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
       ${queue && html`<div class=${queue.state}><${Depth} queue=${queue} height=${90} /></div>`}
       ${showsJobs && html`<${Jobs} name=${name} count=${about?.jobs ?? Infinity} may=${may} time=${overview.time} />`}
-      ${who && !showsJobs && (who.held > 0 || !queue)
+      ${(isActor || !object && problem && name.includes('/')) // a state needs no class
+        && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor} />`}
+      ${isActor && about && html`<${Pending} name=${name} about=${about} time=${overview.time} />`}
+      ${isActor && callable.length > 0 && html`<${Calling} name=${name} operations=${callable} />`}
+      ${who && !showsJobs && (who.held > 0 || !queue && !isActor)
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
-      ${who && html`<${Waiting} who=${who} />`}
-      ${about && html`<${Details} about=${about} />`}
-      ${about?.outbox + (about?.failed ?? 0) > 0
-        && html`<p><a href=${failedAddress(name)}>Its messages that have failed or wait</a></p>`}
+      ${who && (who.waits > 0 || !isActor) && html`<${Waiting} who=${who} />`}
+      ${about && html`<${Details} about=${about} isActor=${isActor} />`}
       ${may?.has('facts') && html`<${Facts} facts=${facts} />`}
       ${object && html`<${Operations} operations=${object.operations} />`}
       <div class="foot"><${Acts} actions=${actions} /></div>

@@ -52,6 +52,6 @@ export function Queues({ overview }) {
           <${Depth} queue=${queue} />
           <span class="depth">${number(hasOnlyDead(queue) ? queue.dead : queue.items)}</span>
         </a>`)}
-      ${!overview.queues.length && html`<p class="none soft">There are no queues.</p>`}
+      ${!overview.queues.length && html`<p class="none soft">No queue has items or waiting callers.</p>`}
     </section>`;
 }

@@ -1,0 +1,136 @@
+/** The state of one actor as it changes, and the form that edits it. */
+import { Ask } from './act.js';
+import { compact, cut, differences, indented, parse, readable, withChanges } from './exact.js';
+import { exactly } from './host.js';
+import { ObjectName, plain } from './names.js';
+import { html, useContext, useEffect, useRef, useState } from './preact.js';
+import { counted } from './words.js';
+
+const LONGEST_PART = 4000;
+const LONGEST_CHANGE = 600;
+const MOST_CHANGES = 100; // that one question shows; nobody confirms what they cannot see
+
+/**
+ * Asks again each time that `time` changes, so a busy actor costs no more than a quiet one.
+ *
+ * @returns {{now: ?{number: string, version: string, state: ?Map}, problem: ?string}}
+ */
+function useStored(name, time) {
+  const [known, setKnown] = useState({});
+  const asking = useRef(false);
+  useEffect(() => {
+    if (asking.current || known.refused) {
+      return;
+    }
+    asking.current = true;
+    exactly('GET', `api/states/${encodeURIComponent(name)}`).then(text => {
+      if (text !== known.text || known.problem) {
+        const { number, version, state } = Object.fromEntries(parse(text));
+        setKnown({ text, now: { number, version, state: state === 'null' ? null : state } });
+      }
+    }, ({ message, status }) => setKnown({ ...known, problem: message, refused: status >= 400 && status < 500 }))
+      .finally(() => {
+        asking.current = false;
+      });
+  }, [time]);
+  return known;
+}
+
+/** @param {import('./exact.js').Difference} _ */
+function Change({ path, before, after }) {
+  const write = before && after && readable(before) === readable(after) ? indented : readable;
+  const [old, next] = [before, after].map(tree => tree ? write(tree) : '');
+  let same = 0; // of long values, the part where they begin to differ
+  while (Math.max(old.length, next.length) > LONGEST_CHANGE && same < old.length && old[same] === next[same]) {
+    same++;
+  }
+  const from = Math.max(0, same - LONGEST_CHANGE / 10);
+  const shown = text => (from ? '…' : '') + cut(text.slice(from), LONGEST_CHANGE);
+  return html`
+    <b><bdi>${plain(path.join('.'))}</bdi></b>
+    ${before && html`<del>${shown(old)}</del>`}${after && html`<ins>${shown(next)}</ins>`}`;
+}
+
+function stateIn(text) {
+  let state;
+  try {
+    state = parse(text);
+  } catch ({ message }) {
+    throw new Error(`This is not JSON: ${message}`);
+  }
+  if (!(state instanceof Map)) {
+    throw new Error('A state is a JSON object: put its components between { and }.');
+  }
+  return state;
+}
+
+/** @param {{name: string, now: object, onClose: function}} _ the draft is of the state that was there at first */
+function Editor({ name, now, onClose }) {
+  const ask = useContext(Ask);
+  const [base, setBase] = useState(now);
+  const [text, setText] = useState(() => indented(now.state));
+  const [problem, setProblem] = useState(null);
+  const attempt = step => () => {
+    setProblem(null);
+    try {
+      const state = stateIn(text);
+      step(state, differences(base.state, state));
+    } catch ({ message }) {
+      setProblem(message);
+    }
+  };
+  const save = state => exactly('POST', 'api/host/mend_state', compact(new Map(Object.entries({
+    actor: JSON.stringify(name), number: base.number, version: base.version, state,
+  })))).then(onClose, error => {
+    throw error.code !== 'StaleToken' ? error : new Error('The state has changed meanwhile, so nothing was saved. '
+      + 'Cancel, and move your changes to the new state.');
+  });
+  const review = attempt((state, changes) => {
+    if (!changes.length || changes.length > MOST_CHANGES) {
+      throw new Error(changes.length ? `Make at most ${MOST_CHANGES} changes at a time.` : 'You have changed nothing.');
+    }
+    ask({
+      verb: 'Save',
+      question: html`Make ${counted(changes.length, 'change', 'changes')} to <${ObjectName} name=${name} />?`,
+      effects: [...changes.map(change => html`<${Change} ...${change} />`), 'No operation of the actor runs.'],
+      run: () => save(state),
+      done: html`The state of <${ObjectName} name=${name} /> is saved.`,
+    });
+  });
+  const move = attempt((state, changes) => {
+    setText(indented(withChanges(now.state, changes)));
+    setBase(now);
+  });
+  const isOld = now.number !== base.number;
+  return html`
+    <textarea class="draft" aria-label="The state as JSON" spellcheck=${false} value=${text}
+      rows=${Math.min(20, text.split('\n').length + 1)} onInput=${({ target }) => setText(target.value)} />
+    ${isOld && html`<p class="alarm changed" role="status">${now.state
+      ? 'The state has changed since you began, so this draft cannot be saved as it is.'
+      : 'The state was deleted since you began.'}</p>`}
+    ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+    <div class="acts">
+      ${isOld && now.state && html`<button class="act" onClick=${move}>Move my changes to the new state</button>`}
+      <button class="act yes" onClick=${review}>Review changes</button>
+      <button class="act" onClick=${onClose}>Cancel</button>
+    </div>`;
+}
+
+/**
+ * @param {{name: string, time: number, isSure: boolean}} _ without `isSure`, the name may not be that of an actor. The
+ *     permission to mend goes by the actor, so the host is left to refuse
+ */
+export function ActorState({ name, time, isSure }) {
+  const { now, problem } = useStored(name, time);
+  const [edits, setEdits] = useState(false);
+  return (isSure || now) && html`
+    <div class="state">
+      <h3>State ${now?.state && html`<small class="soft">version ${now.version}, number ${now.number}</small>`}</h3>
+      ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+      ${now && !now.state && html`<p class="soft">It has no stored state.</p>`}
+      ${now?.state && html`<dl>${[...now.state].map(([key, value]) => html`
+        <dt><bdi>${plain(key)}</bdi></dt><dd class="json">${cut(readable(value), LONGEST_PART)}</dd>`)}</dl>`}
+      ${edits ? html`<${Editor} name=${name} now=${now} onClose=${() => setEdits(false)} />` : now?.state
+        && html`<div class="acts"><button class="act" onClick=${() => setEdits(true)}>Edit</button></div>`}
+    </div>`;
+}
