@@ -60,6 +60,27 @@ export interface Holdfast extends Types {
   object<T = HostedObject>(type: string, options?: object): T & SharedObject;
   /** The actor of this type and key. Its first call makes it. T has its operations, which return promises. */
   actor<T = HostedObject>(type: string, key: string | Integer): T & SharedObject;
+  /** The last committed state of an actor, as it is stored. It waits for no operation, and needs no class. */
+  state<S = any>(type: string, key: string | Integer, options?: Abortable): Promise<ActorState<S | null>>;
+  /** Finds actors by their states. It asks for the next page when the loop wants more. */
+  states<S = any>(type: string, options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
+  /**
+   * Changes parts of a state without an operation. Rejects with StaleToken if the state changes meanwhile, and with
+   * BadArguments if the result does not fit the class.
+   *
+   * @param changes or a function that returns them for the present state
+   */
+  mend<S = any>(type: string, key: string | Integer,
+    changes: StateChanges<S> | ((state: S) => StateChanges<S> | Promise<StateChanges<S>>),
+    options?: Abortable): Promise<void>;
+  /**
+   * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
+   * changes of the leader.
+   */
+  follow<S = any>(type: string, key: string | Integer,
+    options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
+  /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
+  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: Abortable): Promise<S>;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
@@ -74,6 +95,38 @@ export interface Holdfast extends Types {
    * reject with Unavailable.
    */
   close(): Promise<void>;
+}
+
+/** The state of an actor. The items of a queue of changes have this form, too. */
+export interface ActorState<S = any> {
+  /** TYPE/KEY */
+  actor: string;
+  key: string;
+  /** Higher for each later state of this actor. A read that finds no state gives 0. */
+  number: number;
+  /** Of the class that has stored it. */
+  version: number;
+  state: S;
+}
+
+/** New values by their paths, such as 'address.city'. With undefined, the part is removed. */
+export type StateChanges<S = any> = Partial<S> | Record<`${string}.${string}`, unknown>;
+
+/** A path, an operator and a value; or the same as text: 'total>=100'. */
+export type StateCondition = string
+  | readonly [path: string | readonly (string | number)[], operator: '=' | '==' | '!=' | '<' | '<=' | '>' | '>=',
+    value: unknown];
+
+export interface Abortable {
+  /** Ends it: it rejects with the signal's reason. `AbortSignal.timeout(ms)` sets a time limit. */
+  signal?: AbortSignal;
+}
+
+export interface SearchOptions extends Abortable {
+  /** Values by their paths, for equality; or conditions. All must hold. */
+  where?: string | readonly StateCondition[] | Record<string, unknown>;
+  /** The beginning of the keys. */
+  prefix?: string;
 }
 
 /** Gives an object for a batch: its calls become parts of the batch. If it has a guard, the whole batch has. */

@@ -7,6 +7,7 @@ const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { Session } = require('./session.js');
 const { Caller, Target } = require('./shared-object.js');
+const { States } = require('./states.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
 const { together } = require('./together.js');
@@ -82,12 +83,14 @@ async function connect(address, options = {}) {
 /** A client of a host. It is one session: when it is closed, the host releases all locks that its proxies hold. */
 class Holdfast {
   #session;
+  #states;
   #holders = 0;
   #unmade = new Unmade();
 
   constructor(session) {
     this.#session = session;
     this.host = this.at(new Reference('', 'host', 0));
+    this.#states = new States(this.host, session);
   }
 
   /** An object of any type or offered class: it is made when it is first used, unless there is one with that name. */
@@ -106,6 +109,31 @@ class Holdfast {
   /** The actor of this type and key. Its first call makes it. */
   actor(type, key) {
     return this.#actor(new Reference(actorName(type, key), type, 0));
+  }
+
+  /** The last committed state of an actor, with its number and version. */
+  state(type, key, options) {
+    return this.#states.state(type, key, options);
+  }
+
+  /** Finds actors by their states. */
+  states(type, options) {
+    return this.#states.states(type, options);
+  }
+
+  /** Changes parts of a state without an operation. */
+  mend(type, key, changes, options) {
+    return this.#states.mend(type, key, changes, options);
+  }
+
+  /** The state of an actor now, and the latest one after each change. */
+  follow(type, key, options) {
+    return this.#states.follow(type, key, options);
+  }
+
+  /** Waits for a state that meets a condition. */
+  until(type, key, holds, options) {
+    return this.#states.until(type, key, holds, options);
   }
 
   /** Its reference has no incarnation, because it means the name. Its type may be named as a built-in one is. */

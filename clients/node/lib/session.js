@@ -121,6 +121,16 @@ class Session {
 
   // ---------------------------------------------------------------- calls
 
+  /** Whether close() was called. */
+  get isClosing() {
+    return this.#closing !== undefined;
+  }
+
+  /** How long calls wait for a host, in milliseconds. */
+  get patience() {
+    return this.#options.patience;
+  }
+
   /**
    * Makes a call.
    *

@@ -1,7 +1,7 @@
-// Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|removal
+// Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|states|removal
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { connect } from '../../../clients/node/index.js';
+import { HoldfastError, connect } from '../../../clients/node/index.js';
 
 const [at, key, part] = process.argv.slice(2);
 const holdfast = await connect(at, { key });
@@ -23,6 +23,44 @@ async function calls() {
   await assert.rejects(holdfast.actor('cart', '\ud800').items(), { code: 'BadArguments' });
 }
 
+async function states() {
+  const keysOf = async (options) => {
+    const keys = [];
+    for await (const { key } of holdfast.states('cart', { prefix: 'seen*', ...options })) keys.push(key);
+    return keys;
+  };
+  assert.equal((await holdfast.state('cart', 'seen*1')).state, null);
+  const follower = holdfast.follow('cart', 'seen*1');
+  assert.equal((await follower.next()).value.state, null);
+  const full = holdfast.until('cart', 'seen*1', ({ items }) => items.tea > 5);
+  await Promise.all([1, 2, 3].map((count) => holdfast.actor('cart', `seen*${count}`).add('tea', count)));
+  const first = await holdfast.state('cart', 'seen*1');
+  assert.deepEqual([first.key, first.state], ['seen*1', { items: { tea: 1 } }]);
+  assert.deepEqual((await follower.next()).value, first);
+
+  assert.deepEqual(await keysOf({ where: { 'items.tea': 2 } }), ['seen*2']);
+  assert.deepEqual(await keysOf({ where: [['items.tea', '>', 1], 'items.tea!=2'] }), ['seen*3']);
+  await assert.rejects(keysOf({ where: { itms: 1 } }), { code: 'BadArguments', message: /items/ });
+  await assert.rejects(keysOf({ where: new Map() }), TypeError);
+
+  await holdfast.mend('cart', 'seen*1', ({ items }) => ({ 'items.milk': items.tea, 'items.tea': 6 }));
+  assert.deepEqual(await full, { items: { milk: 1, tea: 6 } });
+  await holdfast.mend('cart', 'seen*1', { 'items.milk': undefined });
+  assert.deepEqual((await follower.next()).value.state, { items: { tea: 6 } });
+  await assert.rejects(holdfast.mend('cart', 'seen*1', { items: 'none' }), { code: 'BadArguments' });
+  await assert.rejects(holdfast.mend('cart', 'seen*9', { items: {} }), { code: 'NoSuchObject' });
+  await assert.rejects(holdfast.mend('cart', 'seen*2', async () => {
+    await holdfast.actor('cart', 'seen*2').add('tea', 1);
+    return { items: {} };
+  }), { code: 'StaleToken' });
+
+  await assert.rejects(holdfast.until('cart', 'seen*1', () => false, { signal: AbortSignal.timeout(1) }),
+    { name: 'TimeoutError' });
+  const ended = assert.rejects(follower.next(), HoldfastError);
+  await holdfast.close();
+  await ended;
+}
+
 /** The test deletes the cart, waits for its removal, and adds milk to the next one. */
 async function removal() {
   const cart = holdfast.actor('cart', 'removed');
@@ -40,5 +78,5 @@ async function removal() {
   assert.deepEqual(await cart.items(), { milk: 1 });
 }
 
-await { calls, removal }[part]();
+await { calls, states, removal }[part]();
 await holdfast.close();

@@ -55,6 +55,16 @@ await cart.add('tea', 'two');
 holdfast.actor('cart');
 await holdfast.actor('cart', '42').items();
 
+interface Order { status: 'paying' | 'paid'; total: number }
+// @ts-expect-error: it may have no state
+(await holdfast.state<Order>('order', 42)).state.total.toFixed();
+for await (const { state } of holdfast.states<Order>('order', { where: [['total', '>=', 100]] })) state.total.toFixed();
+for await (const { state } of holdfast.follow<Order>('order', 42)) state?.total.toFixed();
+(await holdfast.until<Order>('order', 42, (order) => order.status === 'paid')).total.toFixed();
+await holdfast.mend<Order>('order', 42, (order) => ({ total: order.total + 1, 'address.city': 'Ulm' }));
+// @ts-expect-error: there is no such status
+await holdfast.mend<Order>('order', 42, { status: 'payed' });
+
 for await (const change of stock.watch()) {
   if ('state' in change) change.state?.length.toFixed();
   else change.fact.trim();

@@ -80,6 +80,11 @@ class ActorClientsIT {
   }
 
   @Test
+  void nodeReadsSearchesMendsAndFollowsTheirStates() throws Exception {
+    runs(shop.node("states"));
+  }
+
+  @Test
   void theStandardLibraryCallsThemByTheirType() throws Exception {
     runs(shop.python("stock_actors.py", "python", "calls"));
     assertThat(shop.call("cart/stock/o%27hara%2A", "items")).isEqualTo("{\"tea\":1}");

@@ -1,0 +1,108 @@
+'use strict';
+// Reads, searches, mends and follows the states of actors: docs/states.md.
+const { setTimeout: sleep } = require('node:timers/promises');
+const { inspect } = require('node:util');
+const { actorName } = require('./actor-names.js');
+const { errors } = require('./errors.js');
+
+const PAGE = 1_000;
+const WAIT_MS = 20_000;
+const FIRST_PAUSE_MS = 50;
+const LONGEST_PAUSE_MS = 1_000;
+
+/** @typedef {{actor: string, key: string, number: number, version: number, state: any}} ActorState */
+
+function isPlain(value) {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}
+
+function conditionsOf(where) {
+  if (Array.isArray(where)) return where;
+  if (typeof where === 'string') return [where];
+  if (isPlain(where)) return Object.entries(where).map(([path, value]) => [path, '=', value]);
+  throw new TypeError(`'where' is an object such as {status: 'paid'}, or a list such as [['total', '>=', 100]], not ${
+    inspect(where)}`);
+}
+
+/** The states of one client. */
+class States {
+  #host;
+  #session;
+
+  constructor(host, session) {
+    this.#host = host;
+    this.#session = session;
+  }
+
+  /**
+   * Repeats a read while hosts or their leader are away.
+   *
+   * @param {(host: any) => Promise<any>} ask
+   * @param {AbortSignal | undefined} signal
+   * @param {number} patienceMs for how long
+   */
+  async #read(ask, signal, patienceMs = this.#session.patience) {
+    const endMs = performance.now() + patienceMs;
+    for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs)) {
+      try {
+        return await ask(this.#host.with({ signal }));
+      } catch (error) {
+        signal?.throwIfAborted();
+        const mayPass = [errors.Unavailable, errors.Unknown, errors.Timeout].some((kind) => error instanceof kind);
+        if (!mayPass || this.#session.isClosing || performance.now() + pauseMs >= endMs) throw error;
+      }
+      await sleep(pauseMs, undefined, { signal }).catch(() => signal.throwIfAborted());
+    }
+  }
+
+  /** @returns {Promise<ActorState>} */
+  async state(type, key, { signal } = {}) {
+    const name = actorName(type, key);
+    return this.#read((host) => host.actorState(name), signal);
+  }
+
+  /** Asks for a page only when the loop wants more, so a search that nobody reads has ended. */
+  async* states(type, { where = [], prefix = '', signal } = {}) {
+    const [names, conditions] = [actorName(type, prefix), conditionsOf(where)];
+    for (let after = ''; after !== null;) {
+      const page = await this.#read((host) => host.actorStates(names, conditions, after, PAGE), signal);
+      yield* page.states;
+      after = page.next;
+    }
+  }
+
+  /** Sends only the changes: JavaScript would make an int of each float without a fraction in the rest. */
+  async mend(type, key, changes, { signal } = {}) {
+    const { actor, number, state } = await this.state(type, key, { signal });
+    if (state === null) {
+      throw new errors.NoSuchObject(`'${actor}' has no state, and mending makes none; check the key`);
+    }
+    const wanted = typeof changes === 'function' ? await changes(state) : changes;
+    if (!isPlain(wanted)) {
+      throw new TypeError(`the changes are an object such as {status: 'paid'}, not ${inspect(wanted)}`);
+    }
+    const all = Object.entries(wanted).map(([path, value]) => (value === undefined ? [path] : [path, value]));
+    if (all.length > 0) await this.#host.with({ signal }).mendState(actor, number, all);
+  }
+
+  async* follow(type, key, { signal } = {}) {
+    const name = actorName(type, key);
+    for (let seen = null; ;) {
+      const now = await this.#read((host) => host.actorState(name, seen, WAIT_MS), signal, Infinity);
+      const isNews = now.number !== seen;
+      seen = now.number;
+      if (isNews) yield now;
+    }
+  }
+
+  async until(type, key, holds, options) {
+    if (typeof holds !== 'function') {
+      throw new TypeError(`the condition is a function of the state, not ${inspect(holds)}`);
+    }
+    for await (const { state } of this.follow(type, key, options)) {
+      if (state !== null && await holds(state)) return state;
+    }
+  }
+}
+
+module.exports = { States };

@@ -1,0 +1,42 @@
+// What a search and a follower do when calls fail. src/test/node/actors.mjs has the cases with a real host.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { errors } from '../index.js';
+import { States } from '../lib/states.js';
+
+/** States whose host gives these answers, and the calls that it has got. */
+function scripted(answers, patience = 60_000) {
+  const calls = [];
+  const answer = async (...args) => {
+    calls.push(args);
+    const next = answers.shift();
+    if (next instanceof Error) throw next;
+    return next;
+  };
+  return [new States({ with: () => ({ actorState: answer, actorStates: answer }) }, { patience }), calls];
+}
+
+test('a follower goes on after a failover, and ends when it is denied', async () => {
+  const [states, calls] = scripted([{ number: 1 }, new errors.Unknown('lost'), { number: 1 },
+    new errors.Unavailable('no leader'), { number: 5 }, new errors.Denied('no more')], 0);
+  const numbers = [];
+  await assert.rejects(async () => {
+    for await (const { number } of states.follow('cart', 1)) numbers.push(number);
+  }, errors.Denied);
+  assert.deepEqual(numbers, [1, 5]);
+  assert.deepEqual(calls.map(([, seen]) => seen), [null, 1, 1, 1, 1, 5]);
+});
+
+test('a search repeats a page, passes an empty one, and asks no further than it is read', async () => {
+  const [states, calls] = scripted([{ states: [], next: 'a' }, new errors.Unavailable('no leader'),
+    { states: [{ key: 'b' }], next: 'b' }]);
+  for await (const { key } of states.states('cart')) {
+    assert.equal(key, 'b');
+    break;
+  }
+  assert.deepEqual(calls.map(([, , after]) => after), ['', 'a', 'a']);
+});
+
+test('a read gives up after the reconnect timeout', async () => {
+  await assert.rejects(scripted([new errors.Unavailable('no leader')], 0)[0].state('cart', 1), errors.Unavailable);
+});
