@@ -24,7 +24,7 @@ TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every 
 CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
-    "Actors": [holdfast.Actor, holdfast.Message, holdfast.TaskAttempt, holdfast.ActorKit],
+    "Actors": [holdfast.Actor, holdfast.Message, holdfast.ActorState, holdfast.TaskAttempt, holdfast.ActorKit],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job],
@@ -50,6 +50,9 @@ The classes, methods and errors of the package `holdfast`. Start with [the guide
 | `timeout=None` | the call sets no time limit |
 | `Address` | a tuple of host and port |
 | `Key` | the key of an actor: a text or a whole number |
+| `Where` | conditions: a dict of values by their paths, or a list of `(path, operator, value)` |
+| `Change[A]` | a dict of new values by their paths, or a function that changes an `A` in place |
+| `Data` | a state as it is stored: a dict |
 | `A`, `B` | classes of your actors |
 | `P` | a class of proxies |
 | `Task[W, R]` | a function that is marked `@holdfast.task`, with the parameters `W` and the result `R` |

@@ -34,6 +34,12 @@ def actor_at(type: Any, key: Key) -> Reference:
     return Reference(type, type + "/" + _ESCAPED.sub(_in_bytes, text), 0)
 
 
+def is_name(text: Any) -> bool:
+    """Whether an object can have this name."""
+    return (isinstance(text, str) and 0 < len(text.encode("utf-16-le", "replace")) // 2 <= 255 and text[0] != "~"
+            and not _ESCAPED.search(text.replace("%", "")))
+
+
 def class_at(name: str) -> Any:
     """The class that this program has for the actor of this name; None if it has none."""
     type, slash, _ = name.partition("/")

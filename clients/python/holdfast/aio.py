@@ -20,6 +20,7 @@ from .aio_namesakes import actor_or_namesake, run_or_namesake
 from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
+from .aio_states import States
 from .calls import batch, guarded, watch, within
 from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
@@ -98,7 +99,7 @@ class Named(_Objects):
         self._line, self._name, self._lifetime = line, name, lifetime(ttl, idle_ttl)
 
 
-class Manager(Registry, _Objects):
+class Manager(Registry, States, _Objects):
     """A connection to a Holdfast host, for the event loop that enters it. The arguments are those of
     `holdfast.Manager`."""
 

@@ -1,12 +1,13 @@
 """The same as `namesakes`, for asyncio. A proxy is made without waiting, so the choice falls when it is used."""
-from typing import Any, Generator, Optional, Tuple
+import inspect
+from typing import Any, AsyncIterator, Generator, Optional, Tuple
 
 from .actor_names import is_actor_class
 from .aio_proxies import Remote
 from .aio_proxy import Found, Proxy
 from .calls import within
 from .errors import Denied, HoldfastError
-from .namesakes import ASKING_S, NO_ACTOR, Args, Method, Named, is_missing
+from .namesakes import ASKING_S, NO_ACTOR, Args, Method, Named, actor_meant, has_code, is_missing
 from .proxy import MOST_MADE
 from .values import Reference
 
@@ -33,6 +34,15 @@ def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> A
     if not args and not named:  # a list of classes may be empty, and then the program expects a coroutine
         return _made(own)
     return _namesake_or(TypeError("run_actors takes classes that extend holdfast.Actor; pass only these"), own)
+
+
+def states_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    if has_code(args, named):
+        return method(manager, *args, **named)
+    own = manager._hosted(method.__name__, args, named)
+    either = _StatesOrNamesake(own._line, None, own._making)
+    either._doubt = manager, method, args, named
+    return either
 
 
 async def _made(own: Proxy) -> Optional[Proxy]:
@@ -105,3 +115,35 @@ class _Either(Remote):
         if hasattr(self, "_doubt"):
             other._doubt = self._doubt
         return other
+
+
+class _StatesOrNamesake(Remote):
+    """A call of one of its methods means the namesake, and a loop means states. If it is awaited, the host decides."""
+
+    __slots__ = ("_doubt", "_states")
+    _doubt: Tuple[Any, Method, Args, Named]
+    _states: AsyncIterator[Any]
+
+    def __await__(self) -> Generator[Any, Any, Any]:
+        return self._either().__await__() if hasattr(self, "_doubt") else super().__await__()
+
+    async def _either(self) -> Any:
+        manager, method, args, named = self._doubt
+        at, own = actor_meant(method, args, named), Remote(self._line, None, self._making)
+        if self._making is None:
+            return self
+        if await _made(own) is not None if at is None else await _is_meant(own, manager, at):
+            self._found((own._at, own._life, own._asked))
+            return self
+        if inspect.isasyncgenfunction(method):
+            raise TypeError("m.%s() is not awaited; use it in 'async for'" % method.__name__)
+        return await method(manager, *args, **named)
+
+    def __aiter__(self) -> AsyncIterator[Any]:
+        if not hasattr(self, "_states"):
+            manager, method, args, named = self._doubt
+            self._states = method(manager, *args, **named).__aiter__()
+        return self._states
+
+    def __anext__(self) -> Any:
+        return self.__aiter__().__anext__()

@@ -17,6 +17,7 @@ from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxies import Remote
 from .proxy import HOST, Asked, Life, Proxy, classes, connected, named, proxy_of
+from .states import States
 from .sync import Connection
 from .times import Time, in_seconds
 from .together import Together
@@ -111,7 +112,8 @@ class Registry:
                 cls._asks_workers = True  # every worker offers Barrier, for those with an action
                 cls._named = type("Named", (cls._named,), {typeid: _workers_first(cls._named, typeid)})
                 setattr(cls, typeid, _workers_first(cls, typeid))
-            elif create_method and typeid == "actor":  # the program means a class or an object of its own
+            elif create_method and (typeid == "actor" or typeid in vars(States)):
+                # the program means a class or an object of its own
                 setattr(cls, typeid, lambda self, /, *args, **named: self._hosted(typeid, args, named))
             return  # such a name is looked for when it is called
         from multiprocessing.managers import SyncManager
@@ -131,7 +133,7 @@ class Registry:
         return cls._office
 
 
-class Manager(Registry, _Objects):
+class Manager(Registry, States, _Objects):
     """A connection to a Holdfast host, for all threads of this process.
 
     Without an address it starts a host that ends with the program, as multiprocessing.Manager() does."""

@@ -2,9 +2,10 @@
 
 Such a method leaves to its namesake the calls that make no sense for itself."""
 import functools
-from typing import Any, Callable, Dict, Tuple, TypeVar, cast
+import inspect
+from typing import Any, Callable, Dict, Optional, Tuple, TypeVar, cast
 
-from .actor_names import is_actor_class
+from .actor_names import actor_at, is_actor_class
 from .calls import within
 from .errors import BadArguments, Denied, HoldfastError, NoSuchObject
 from .proxies import Remote
@@ -51,6 +52,30 @@ def actor_or_namesake(manager: Any, method: Method, args: Args, named: Named) ->
 def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
     own = None if any(map(is_actor_class, args)) else _namesake(manager, method, args, named)
     return method(manager, *args, **named) if own is None else own
+
+
+def states_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    own = None
+    if not has_code(args, named):
+        at = actor_meant(method, args, named)
+        make = functools.partial(_namesake, manager, method, args, named)
+        own = make() if at is None else _instead_of(at, manager, make)
+    return method(manager, *args, **named) if own is None else own
+
+
+def has_code(args: Args, named: Named) -> bool:
+    """Whether the arguments have a class of actors, or a function after a type and a key."""
+    return any(map(is_actor_class, (*args, *named.values()))) or any(
+        map(inspect.isroutine, (*args[2:3], named.get("condition"), named.get("change"))))
+
+
+def actor_meant(method: Method, args: Args, named: Named) -> Optional[Reference]:
+    """An actor of the type that a method for states is called with; None if the arguments are not for that method."""
+    try:
+        given = inspect.signature(method).bind(None, *args, **named).arguments
+        return actor_at(given["type"], given.get("key", 0))
+    except TypeError:
+        return None
 
 
 def _instead_of(at: Reference, manager: Any, make: Callable[[], Any]) -> Any:

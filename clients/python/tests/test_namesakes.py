@@ -12,7 +12,8 @@ from .host import starts_hosts
 CONSTRUCTORS = set("""Array Barrier BoundedSemaphore Condition Counter Event JoinableQueue Latch Limiter Lock Namespace
     Queue RLock RWLock Schedule Semaphore Topic Value dict list set""".split())
 OF_MANAGER = set("Pool address batch connect find host join named pipeline register shutdown start".split())
-LATER = {"actor", "run_actors"}  # these have come since version 0.2, so each must give way to a class
+# These have come since version 0.2, so each must give way to a class.
+LATER = {"actor", "run_actors", "state", "states", "mend", "follow", "until"}
 BUILT_IN = set("""array barrier bounded_semaphore condition counter dict event joinable_queue latch limiter list lock
     namespace pool queue rlock rwlock schedule semaphore set topic value""".split())
 
@@ -91,6 +92,7 @@ class NamesakesTest(unittest.TestCase):
     def test_actors_are_there_beside_the_class(self):
         for seat in self.m.actor("seat", 7), self.m.actor(type="seat", key="7"), self.m.actor(self.Seat, 7):
             self.assertEqual("7", seat.number())
+        self.assertEqual((None, []), (self.m.state("seat", 7), list(self.m.states("seat"))))
 
     def test_the_host_is_asked_once_about_a_type_even_if_the_user_may_only_call(self):
         for answer, questions in ([{"incarnation": 0}], 1), (holdfast.Denied("no permission"), 2):  # find, and create
@@ -108,6 +110,8 @@ class NamesakesTest(unittest.TestCase):
                     for args, named in ARGUMENTS:
                         self.assertEqual((args, named), await (await getattr(m, name)(*args, **named)).arguments())
                 self.assertEqual((("ann",), {}), await m.run_actors("ann").arguments())
+                self.assertEqual((("ann", 7), {}), await m.state("ann", 7).arguments())
+                self.assertIsNone(await m.state("seat", 7))
                 ann = m.actor("ann", "lead")
                 self.assertEqual([1, 2, 3], await asyncio.gather(ann.bump(), holdfast.within(ann, 60).bump(),
                                                                  ann.bump()))

@@ -47,6 +47,18 @@ class Cart(holdfast.Actor, type="cart"):
 text: str = m.actor(Cart, "42").add(2)  # type: ignore[assignment]
 
 
+class Order(holdfast.Actor, type="order", changes_to="order-changes"):
+    total: int = 0
+
+
+for key, order in m.states(Order, where=[("total", ">=", 100)]):
+    text = order.total  # type: ignore[assignment]
+count = m.state(Order, 42).total  # type: ignore[union-attr]
+count = m.until(Order, 42, lambda now: now.total > 1).total + m.until("order", 42, lambda now: now["total"])["total"]
+m.mend(Order, 42, lambda now: now.totl)  # type: ignore[attr-defined]
+count = holdfast.ActorState.of(Order, {}).state.total  # type: ignore[union-attr]
+
+
 @holdfast.task(attempts=2)
 def weigh(sku: str) -> int:
     return 1

@@ -10,7 +10,7 @@ from typing import (Any, Callable, ClassVar, Coroutine, Dict, List, NamedTuple, 
                     overload)
 
 from .._operations import ObjectOperations
-from ..actor_names import Key, actor_at, class_at, defined
+from ..actor_names import Key, actor_at, class_at, defined, is_name
 from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
@@ -123,18 +123,25 @@ def is_marked_internal(kind: Type[Any], name: str) -> bool:
 class Actor:
     """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", version=1)`. Its annotated
     attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
-    With `time_limit=30`, one that a worker has run for so many seconds fails with Timeout."""
+    With `time_limit=30`, one that a worker has run for so many seconds fails with Timeout. With
+    `changes_to="cart-changes"`, each change of a state is put into that queue."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
     _version: ClassVar[int] = 1
     _methods: ClassVar[Dict[str, Callable[..., Any]]] = {}
     _factory: ClassVar[Any] = None
     _holdfast_limit_ms: ClassVar[Optional[int]] = None
+    _holdfast_changes_to: ClassVar[Optional[str]] = None
     _effects: Optional[Effects] = None
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
-                          **others: Any) -> None:
+                          changes_to: Optional[str] = None, **others: Any) -> None:
         super().__init_subclass__(**others)
+        if changes_to is not None:
+            if not is_name(changes_to):
+                raise TypeError("%s has changes_to=%r; use the name of a queue: 1 to 255 printable characters, without "
+                                "* \\ ' or \", and no ~ first" % (cls.__name__, changes_to))
+            cls._holdfast_changes_to = changes_to
         if time_limit is not None:
             cls._holdfast_limit_ms = in_ms(time_limit)
             if cls._holdfast_limit_ms < 1:

@@ -22,6 +22,7 @@ from . import turns as actor_turns
 from .calls import Method, Mismatch
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
+from .states import changed
 from .tasks import Task
 from .values import COLLECTIONS, PLAIN
 
@@ -34,6 +35,10 @@ MOST_BYTES, MOST_RESULT_BYTES, MOST_BOUND_BYTES = 1 << 20, 1_000_000, 32 << 10
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
 LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
 PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
+
+
+class _Change(Message):
+    """The message to the queue of changes_to."""
 
 
 class ActorKit(Generic[A]):
@@ -64,6 +69,7 @@ class ActorKit(Generic[A]):
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
         self._delivers = False
+        self._changes = 0  # gives the numbers of states
         self.restart(kind, *others)
 
     @property
@@ -81,6 +87,25 @@ class ActorKit(Generic[A]):
         made = object.__new__(self._classes[self._type])
         actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))))
         return cast(A, made)
+
+    def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":
+        """Mends the state of the actor under test, as `m.mend()` does: the function changes it in place."""
+        if self._name not in self._states:
+            raise NoSuchObject("'%s' has no state, and mending makes none; call a method first" % self._name)
+        kind, (version, state) = self._classes[self._type], self._states[self._name]
+        if mended := changed(kind, {"actor": self._name, "version": version, "state": state}, change):
+            try:
+                outcome = actor_turns.mended(kind, mended)
+            except TypeError as unfit:
+                raise BadArguments("'%s' was not changed: the mended state does not fit its class. %s"
+                                   % (self._name, unfit)) from None
+            effects = outcome.effects or {}
+            self._check(self._name, effects, [])
+            self._add_change(self._name, effects, outcome.messages)
+            self._require_room(self._name, outcome, None)
+            self._commit(self._name, effects, outcome.messages)
+            self._deliver()
+        return self
 
     def is_deleted(self) -> bool:
         """Whether the actor under test has neither a stored state nor a reminder."""
@@ -294,7 +319,11 @@ class ActorKit(Generic[A]):
 
     def _is_handled(self, letter: Letter) -> bool:
         """Whether its actor hears of its error."""
-        return bool(letter.planned("or_else")) or self._handles_refusals(letter.actor)
+        return bool(letter.planned("or_else")) or self._goes_to_refused(letter)
+
+    def _goes_to_refused(self, letter: Letter) -> bool:
+        """A change never does: if refused() changed the state, that would be refused, too, without end."""
+        return self._handles_refusals(letter.actor) and not isinstance(letter.message, _Change)
 
     def _handles_refusals(self, actor: str) -> bool:
         return actor_turns.handles_refusals(self._classes[actor.partition("/")[0]])
@@ -302,7 +331,7 @@ class ActorKit(Generic[A]):
     def _refuse(self, letter: Letter) -> None:
         """Tells its actor, or keeps it as failed."""
         error = cast(Exception, letter.error)
-        if letter.about is None and self._handles_refusals(letter.actor):
+        if letter.about is None and self._goes_to_refused(letter):
             notice = Message(letter.actor, actor_turns.REFUSED, [*letter.message, _reply(error)])
             return self._post(Letter(letter.actor, notice, about=letter))
         self.failures.append(error if letter.about else cast(Exception, actor_turns.error_in(_reply(error))))
@@ -367,6 +396,7 @@ class ActorKit(Generic[A]):
             if actor_turns.only_reads(kind._methods.get(call.op)):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
             self._check(name, outcome.effects, outcome.messages)
+            self._add_change(name, outcome.effects, outcome.messages)
             self._require_room(name, outcome, letter)
             for message in outcome.messages if call.op != actor_turns.REFUSED else ():
                 target = self._class_of(message.object)
@@ -376,6 +406,17 @@ class ActorKit(Generic[A]):
                         % (name, call.op, message.op, message.object))
             self._commit(name, outcome.effects, outcome.messages)
         return result
+
+    def _add_change(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
+        """What a host sends for a class with changes_to."""
+        type, _, key = name.partition("/")
+        queue, state = self._classes[type]._holdfast_changes_to, effects["state"]
+        if queue is not None and (state is not None or effects["deleted"] and name in self._states):
+            self._changes += 1
+            messages.append(_Change(queue, "put", [{
+                "actor": name, "key": unquote(key), "number": self._changes,
+                "version": 0 if state is None else effects["version"], "state": copy.deepcopy(state)}]))
+            effects["to_actors"].append(False)
 
     def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         """Refuses what a host would."""

@@ -10,10 +10,12 @@ from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, error_in as error_in, method_of
 from .context import entered
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
+from .outlines import outline, require_fit
 from .tasks import Task
 from .values import Writer, attributes, cached, fill, from_state
 
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
+MEND = "$mend"  # the one by which it has a mended state checked
 # No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
 _MOST_BYTES = 4 << 20
 
@@ -39,7 +41,9 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
     return {"doc": _summary(kind), "methods": methods,
             "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms,
                       "internal": [name for name in kind._methods if name not in methods],
-                      "tasks": {each.name: each.at_once for each in tasks}}}
+                      "tasks": {each.name: each.at_once for each in tasks},
+                      "changes_to": kind._holdfast_changes_to,
+                      "state": {"version": kind._version, "components": outline(kind)}}}
 
 
 def handles_refusals(kind: Type[Actor]) -> bool:
@@ -68,6 +72,8 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     """Raises Unfit or Mismatch before the method begins, or what that raises.
 
     @param finish: runs an async method to its end"""
+    if turn["method"] == MEND:
+        return mended(kind, turn)
     name, method = turn["method"], method_of(kind, turn["method"])
     if name == REFUSED:
         name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
@@ -124,6 +130,18 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
                             "reminders": list(effects.reminders.values()), "cancelled": cancelled,
                             "to_actors": [to_actor for _, to_actor in effects.messages], **planned},
                    [message for message, _ in effects.messages])
+
+
+def mended(kind: Type[Actor], turn: Dict[str, Any]) -> Outcome:
+    """The state as the class stores it. @raises TypeError: if it does not fit"""
+    actor = object.__new__(kind)
+    try:
+        state = load(actor, turn["version"], turn["state"])
+    except Unfit as unfit:
+        raise TypeError(str(unfit.__cause__)) from None
+    require_fit(actor)
+    return Outcome(None, {"deleted": False, "version": kind._version, "state": state, "reminders": [], "cancelled": [],
+                          "to_actors": []}, [])
 
 
 def _as_written(message: Message) -> Message:

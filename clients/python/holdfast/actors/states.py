@@ -1,0 +1,51 @@
+"""Converts between stored states and the classes of a program that reads, searches or mends them."""
+import copy
+import dataclasses
+import datetime
+import decimal
+import enum
+import inspect
+import uuid
+from typing import Any, Callable, Dict, Mapping, Optional
+
+from . import turns
+from .values import Writer, attributes
+
+_COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
+
+
+def instance(kind: Any, stored: Mapping[str, Any]) -> Any:
+    """A copy of the actor, of which no method runs. @raises TypeError: if the class cannot take the state"""
+    made = object.__new__(kind)
+    try:
+        turns.load(made, stored["version"], copy.deepcopy(stored["state"]))  # upgrade() may change it
+    except turns.Unfit as unfit:
+        raise TypeError("'%s' needs %s; pass \"%s\" in place of the class to get its state as it is stored"
+                        % (stored["actor"], unfit, kind._type)) from unfit
+    return made
+
+
+def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
+    """A value of a condition or a change. @param kind: None if the class may be one of another language"""
+    if is_compared and isinstance(value, _COMPARED):
+        return value
+    if kind is None and not isinstance(value, enum.Enum) and not dataclasses.is_dataclass(value):
+        return value
+    hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
+    return Writer().write(value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
+
+
+def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object]) -> Optional[Dict[str, Any]]:
+    """The state and its version after the function has changed it in place; None if it is the same."""
+    state = stored["state"] if kind is None else instance(kind, stored)
+    data: Callable[[Any], Any] = (lambda same: same) if kind is None else turns.state_of
+    before = repr(data(state))  # in which 1, 1.0 and True differ
+    returned = change(state)
+    if inspect.iscoroutine(returned):
+        returned.close()
+    if repr(data(state)) != before:
+        return {"state": data(state), "version": stored["version"] if kind is None else kind._version}
+    if returned is not None:
+        raise TypeError("the function has returned a value and changed nothing, so '%s' was not mended; change the "
+                        "state in place, in a function that is not async" % stored["actor"])
+    return None

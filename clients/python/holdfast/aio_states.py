@@ -1,0 +1,116 @@
+"""The same as `states`, for asyncio."""
+import asyncio
+from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Type, TypeVar, Union, overload
+
+from .actor_names import Key, actor_at
+from .aio_namesakes import states_or_namesake
+from .errors import HoldfastError
+from .namesakes import chosen_by
+from .state_calls import PAGE, ActorState, Change, Data, Following, Reading, Where, conditions, mending, typed
+from .times import Time
+
+A = TypeVar("A")
+
+
+async def _read(reading: Reading, ask: Callable[[], Awaitable[Data]]) -> Data:
+    while True:
+        try:
+            return await ask()
+        except HoldfastError as error:
+            await asyncio.sleep(reading.pause_after(error))
+
+
+async def _next(following: Following) -> Data:
+    while True:
+        stored = await _read(following, following.ask)
+        if following.is_news(stored):
+            return stored
+
+
+class States:
+    """With a class, a state is an instance of it that has the attributes. With the name of a type, it is a dict."""
+
+    _line: Any
+    _actors: Any
+    _host: Any
+
+    async def _host_of_states(self: Any) -> Any:
+        if start := self._actors.starter(self._line.settings, self._host is not None):
+            await asyncio.to_thread(start)
+        return self.host
+
+    async def _read_states(self, ask: Callable[[Any], Awaitable[Data]]) -> Data:
+        host = await self._host_of_states()
+        return await _read(Reading(host, self._line.settings.patience), lambda: ask(host))
+
+    @overload
+    async def state(self, type: Type[A], key: Key) -> Optional[A]: ...
+
+    @overload
+    def state(self, type: str, key: Key) -> Awaitable[Optional[Data]]: ...
+
+    @chosen_by(states_or_namesake)
+    async def state(self, type: Union[str, Type[A]], key: Key) -> Any:
+        """The last committed state of an actor; None if it has none."""
+        name = actor_at(type, key).name
+        return typed(type, await self._read_states(lambda host: host.actor_state(name)))
+
+    @overload
+    def states(self, type: Type[A], where: Where = None, *, prefix: str = "") -> AsyncIterator[ActorState[A]]: ...
+
+    @overload
+    def states(self, type: str, where: Where = None, *, prefix: str = "") -> AsyncIterator[ActorState[Data]]: ...
+
+    @chosen_by(states_or_namesake)
+    async def states(self, type: Union[str, Type[A]], where: Where = None, *,
+                     prefix: str = "") -> AsyncIterator[ActorState[Any]]:
+        """Finds actors by their states: `async for key, state in m.states(Order)`."""
+        names, asked = actor_at(type, prefix).name, conditions(type, where)
+        page: Data = {"next": ""}
+        while page["next"] is not None:
+            page = await self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
+            for each in page["states"]:
+                yield ActorState.of(type, each)
+
+    @overload
+    async def mend(self, type: Type[A], key: Key, change: Change[A]) -> None: ...
+
+    @overload
+    def mend(self, type: str, key: Key, change: Change[Data]) -> Awaitable[None]: ...
+
+    @chosen_by(states_or_namesake)
+    async def mend(self, type: Union[str, Type[A]], key: Key, change: Change[Any]) -> None:
+        """Changes a state without an operation."""
+        name = actor_at(type, key).name
+        if arguments := mending(type, await self._read_states(lambda host: host.actor_state(name)), change):
+            await (await self._host_of_states()).mend_state(**arguments)
+
+    @overload
+    def follow(self, type: Type[A], key: Key) -> AsyncIterator[Optional[A]]: ...
+
+    @overload
+    def follow(self, type: str, key: Key) -> AsyncIterator[Optional[Data]]: ...
+
+    @chosen_by(states_or_namesake)
+    async def follow(self, type: Union[str, Type[A]], key: Key) -> AsyncIterator[Any]:
+        """The state now, and the latest one after each change: `async for state in m.follow(Order, "42")`."""
+        following = Following(await self._host_of_states(), type, key, None)
+        while True:
+            yield ActorState.of(type, await _next(following)).state
+
+    @overload
+    async def until(self, type: Type[A], key: Key, condition: Callable[[A], object],
+                    timeout: Optional[Time] = None) -> A: ...
+
+    @overload
+    async def until(self, type: str, key: Key, condition: Callable[[Data], object],
+                    timeout: Optional[Time] = None) -> Data: ...
+
+    @chosen_by(states_or_namesake)
+    async def until(self, type: Union[str, Type[A]], key: Key, condition: Callable[[Any], object],
+                    timeout: Optional[Time] = None) -> Any:
+        """Waits until the actor has a state that meets the condition, and returns it."""
+        following = Following(await self._host_of_states(), type, key, timeout)
+        while True:
+            if (state := typed(type, await _next(following))) is not None and condition(state):
+                return state

@@ -1,0 +1,155 @@
+"""What threads and asyncio share when they read, search, mend and follow the states of actors."""
+import re
+import time
+from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
+
+from .actor_names import Key, actor_at
+from .calls import within
+from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
+from .times import Time, in_seconds
+
+S = TypeVar("S", covariant=True)
+T = TypeVar("T")
+Data = Dict[str, Any]
+Where = Union[None, str, Mapping[str, Any], Iterable[Union[str, Tuple[str, str, Any]]]]
+Change = Union[Mapping[str, Any], Callable[[T], object]]
+
+PAGE = 1_000
+WAIT_S = 20.0
+ANSWER_S = 1.0  # for the answer of a wait that ends with the time of until()
+FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.05, 1.0
+
+
+class ActorState(Tuple[str, S]):
+    """A result of a search, or an item of a queue of changes. It unpacks as `key, state`."""
+
+    actor: str
+    number: int
+    version: int
+
+    @property
+    def key(self) -> str:
+        """The key of the actor."""
+        return self[0]
+
+    @property
+    def state(self) -> S:
+        """None after a deletion. If the class cannot take it, each of its attributes raises TypeError."""
+        return self[1]
+
+    @overload
+    @staticmethod
+    def of(type: Type[T], item: Mapping[str, Any]) -> "ActorState[Optional[T]]": ...
+
+    @overload
+    @staticmethod
+    def of(type: str, item: Mapping[str, Any]) -> "ActorState[Optional[Data]]": ...
+
+    @staticmethod
+    def of(type: Union[str, Type[Any]], item: Mapping[str, Any]) -> "ActorState[Any]":
+        """Reads an item of the queue that a class names in `changes_to`: `ActorState.of(Order, job.item)`."""
+        names = actor_at(type, "").name
+        if not (isinstance(item, Mapping) and item.keys() >= {"actor", "key", "number", "version", "state"}
+                and str(item["actor"]).startswith(names)):
+            raise TypeError("this is no change of an actor of the type %s; pass an item of the queue that its "
+                            "changes_to names, and give each type a queue of its own" % names[:-1])
+        try:
+            state = typed(type, item)
+        except TypeError as error:  # one such state must not end a search
+            state = _Unfit(str(error))
+        found: "ActorState[Any]" = ActorState((item["key"], state))
+        found.actor, found.number, found.version = item["actor"], item["number"], item["version"]
+        return found
+
+
+class _Unfit:
+    """Stands for a state that its class cannot take."""
+
+    def __init__(self, why: str) -> None:
+        self._why = why
+
+    def __getattr__(self, name: str) -> Any:
+        raise AttributeError(name) if name.startswith("_") else TypeError(self._why)
+
+    def __repr__(self) -> str:
+        return "<%s>" % self._why
+
+
+def typed(kind: Any, stored: Mapping[str, Any]) -> Any:
+    """An instance of the class, or for the name of a type the data. None if there is no state."""
+    if isinstance(kind, str) or stored["state"] is None:
+        return stored["state"]
+    from .actors import states
+    return states.instance(kind, stored)
+
+
+def _as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
+    if value is None or type(value) in (str, int, float, bool):
+        return value
+    from .actors import states
+    return states.as_stored(None if isinstance(kind, str) else kind, path, value, is_compared)
+
+
+def conditions(kind: Any, where: Where) -> List[Any]:
+    """As the host takes them."""
+    given: List[Any] = ([(path, "=", value) for path, value in where.items()] if isinstance(where, Mapping)
+                        else [where] if isinstance(where, str) else list(where or ()))
+    if any(not isinstance(each, str) and not (isinstance(each, (tuple, list)) and len(each) == 3
+                                              and not re.search("[<=>]", str(each[0]))) for each in given):
+        raise TypeError('write where={"status": PAID} for equality, and else where=[("total", ">=", 100)]')
+    return [each if isinstance(each, str) else [each[0], each[1], _as_stored(kind, each[0], each[2], True)]
+            for each in given]
+
+
+def mending(kind: Any, stored: Data, change: Change[Any]) -> Optional[Data]:
+    """The arguments of mend_state; None if nothing changes."""
+    if stored["state"] is None:
+        raise NoSuchObject("'%s' has no state, and mending makes none; check the key" % stored["actor"])
+    asked = {"actor": stored["actor"], "number": stored["number"]}
+    if isinstance(change, Mapping):
+        changes = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
+        return dict(asked, changes=changes) if changes else None
+    from .actors import states
+    mended = states.changed(None if isinstance(kind, str) else kind, stored, change)
+    return mended and dict(asked, **mended)
+
+
+class Reading:
+    """Says when to repeat a read while the hosts or their leader are away."""
+
+    def __init__(self, host: Any, seconds: Optional[float]) -> None:
+        """@param seconds: for how long; None for ever"""
+        self.host, self._pause = host, 0.0
+        self._end = float("inf") if seconds is None else time.monotonic() + seconds
+
+    def left(self) -> float:
+        return max(0.0, self._end - time.monotonic())
+
+    def pause_after(self, error: HoldfastError) -> float:
+        """Raises the error if there is no use in asking again."""
+        if not isinstance(error, (Unavailable, Unknown, Timeout)) or self.host._line.closed or not self.left():
+            raise error
+        self._pause = min(LONGEST_PAUSE_S, 2 * self._pause or FIRST_PAUSE_S)
+        return min(self._pause, self.left())
+
+
+class Following(Reading):
+    """Where a follower is."""
+
+    def __init__(self, host: Any, kind: Any, key: Key, timeout: Optional[Time]) -> None:
+        super().__init__(host, in_seconds(timeout))
+        self._name = actor_at(kind, key).name
+        self._seen: Optional[int] = None
+
+    def ask(self) -> Any:
+        """Calls the host."""
+        left = self.left()
+        if not left and self._seen is not None:
+            raise Timeout("the state of '%s' has not met the condition in time; look at it with m.state(), or wait "
+                          "longer" % self._name)
+        host = within(self.host, min(left + ANSWER_S, 2 * WAIT_S))
+        return host.actor_state(self._name, self._seen, min(left, WAIT_S))
+
+    def is_news(self, stored: Data) -> bool:
+        seen, self._seen, self._pause = self._seen, stored["number"], 0.0
+        return bool(seen != self._seen)

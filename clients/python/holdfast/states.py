@@ -1,0 +1,124 @@
+"""The methods of a manager for the states of actors."""
+import time
+from typing import Any, Callable, Iterator, Optional, Type, TypeVar, Union, overload
+
+from .actor_names import Key, actor_at
+from .errors import HoldfastError
+from .namesakes import chosen_by, states_or_namesake
+from .state_calls import PAGE, ActorState, Change, Data, Following, Reading, Where, conditions, mending, typed
+from .times import Time
+
+A = TypeVar("A")
+
+
+def _read(reading: Reading, ask: Callable[[], Data]) -> Data:
+    while True:
+        try:
+            return ask()
+        except HoldfastError as error:
+            time.sleep(reading.pause_after(error))
+
+
+def _followed(following: Following) -> Iterator[Data]:
+    while True:
+        stored = _read(following, following.ask)
+        if following.is_news(stored):
+            yield stored
+
+
+class States:
+    """With a class, a state is an instance of it that has the attributes. With the name of a type, it is a dict."""
+
+    _line: Any
+    _actors: Any
+    _host: Any
+
+    def _host_of_states(self: Any) -> Any:
+        """A private host knows a type only when the program runs its class."""
+        if start := self._actors.starter(self._line.settings, self._host is not None):
+            start()
+        return self.host
+
+    def _read_states(self, ask: Callable[[Any], Data]) -> Data:
+        host = self._host_of_states()
+        return _read(Reading(host, self._line.settings.patience), lambda: ask(host))
+
+    @overload
+    def state(self, type: Type[A], key: Key) -> Optional[A]: ...
+
+    @overload
+    def state(self, type: str, key: Key) -> Optional[Data]: ...
+
+    @chosen_by(states_or_namesake)
+    def state(self, type: Union[str, Type[A]], key: Key) -> Any:
+        """The last committed state of an actor; None if it has none. With a class it is a copy of the actor, whose
+        attributes have their types. With the name of a type it is a dict, as it is stored."""
+        name = actor_at(type, key).name
+        return typed(type, self._read_states(lambda host: host.actor_state(name)))
+
+    @overload
+    def states(self, type: Type[A], where: Where = None, *, prefix: str = "") -> Iterator[ActorState[A]]: ...
+
+    @overload
+    def states(self, type: str, where: Where = None, *, prefix: str = "") -> Iterator[ActorState[Data]]: ...
+
+    @chosen_by(states_or_namesake)
+    def states(self, type: Union[str, Type[A]], where: Where = None, *, prefix: str = "") -> Iterator[ActorState[Any]]:
+        """Finds actors by their states, page by page as you read: `for key, state in m.states(Order)`.
+
+        @param where: `{"status": Status.PAYING}` for equality, or conditions such as `[("total", ">=", 100)]`
+        @param prefix: the beginning of the keys"""
+        names, asked = actor_at(type, prefix).name, conditions(type, where)
+
+        def found() -> Iterator[ActorState[Any]]:
+            page: Data = {"next": ""}
+            while page["next"] is not None:
+                page = self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
+                yield from (ActorState.of(type, each) for each in page["states"])
+        return found()
+
+    @overload
+    def mend(self, type: Type[A], key: Key, change: Change[A]) -> None: ...
+
+    @overload
+    def mend(self, type: str, key: Key, change: Change[Data]) -> None: ...
+
+    @chosen_by(states_or_namesake)
+    def mend(self, type: Union[str, Type[A]], key: Key, change: Change[Any]) -> None:
+        """Changes a state without an operation. Fails with StaleToken if it changes meanwhile, and with BadArguments
+        if the result does not fit the class.
+
+        @param change: new values by their paths, as in `{"address.city": "Ulm"}`; or a function that changes the state
+            in place"""
+        name = actor_at(type, key).name
+        if arguments := mending(type, self._read_states(lambda host: host.actor_state(name)), change):
+            self._host_of_states().mend_state(**arguments)
+
+    @overload
+    def follow(self, type: Type[A], key: Key) -> Iterator[Optional[A]]: ...
+
+    @overload
+    def follow(self, type: str, key: Key) -> Iterator[Optional[Data]]: ...
+
+    @chosen_by(states_or_namesake)
+    def follow(self, type: Union[str, Type[A]], key: Key) -> Iterator[Any]:
+        """The state now, and the latest one after each change; None while there is none. It can skip states, and goes
+        on through lost connections and changes of the leader."""
+        following = Following(self._host_of_states(), type, key, None)
+        return (ActorState.of(type, stored).state for stored in _followed(following))
+
+    @overload
+    def until(self, type: Type[A], key: Key, condition: Callable[[A], object], timeout: Optional[Time] = None) -> A: ...
+
+    @overload
+    def until(self, type: str, key: Key, condition: Callable[[Data], object],
+              timeout: Optional[Time] = None) -> Data: ...
+
+    @chosen_by(states_or_namesake)
+    def until(self, type: Union[str, Type[A]], key: Key, condition: Callable[[Any], object],
+              timeout: Optional[Time] = None) -> Any:
+        """Waits until the actor has a state that meets the condition, and returns it. It can skip states, so give a
+        condition that stays true. Fails with Timeout."""
+        for stored in _followed(Following(self._host_of_states(), type, key, timeout)):
+            if (state := typed(type, stored)) is not None and condition(state):
+                return state

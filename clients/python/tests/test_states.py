@@ -1,0 +1,217 @@
+"""Reading, searching, mending and following the states of actors, and their queue of changes."""
+import asyncio
+import dataclasses
+import enum
+import unittest
+import uuid
+from datetime import datetime, timedelta, timezone
+from decimal import Decimal
+from typing import Any, Dict, List, Literal, Optional
+from unittest import mock
+
+import holdfast
+import holdfast.aio
+from holdfast import Actor, ActorKit, ActorState, BadArguments, Message
+from holdfast.actor_names import defined
+
+from .host import HOST, KEY
+
+NOON = datetime(2026, 12, 1, 12, tzinfo=timezone.utc)
+CHANGES = "sale-changes"
+
+
+class Stage(enum.Enum):
+    PAYING = 1
+    PAID = 2
+
+
+@dataclasses.dataclass
+class Town:
+    name: str = "Ulm"
+    zip: str = "089"
+
+
+class Sale(Actor, type="python_sale", version=2, changes_to=CHANGES):
+    stage: Stage = Stage.PAYING
+    count: int = 0
+    total: Decimal = Decimal(0)
+    placed: datetime = NOON
+    term: timedelta = timedelta(0)
+    town: Town = Town()
+    sizes: Dict[str, List[float]] = {}
+    note: Optional[str] = None
+    way: Literal["post", "mail"] = "post"
+
+    def place(self, count: int) -> None:
+        self.count, self.total, self.term = count, Decimal(count) / 2, timedelta(days=count)
+        self.placed = NOON + self.term
+
+    def pay(self) -> None:
+        self.stage = Stage.PAID
+        self.send("receipts").put(self.key)
+
+    def end(self) -> None:
+        self.delete()
+
+    def refused(self, message: Message, error: Exception) -> None:
+        self.note = "refused"
+
+    @classmethod
+    def upgrade(cls, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+        return {"count": state.pop("dozens") * 12}
+
+
+del defined[Sale._type]  # or the private hosts of other tests would run it
+MISFITS = {"count": "abc", "sizes": {"a": [1, "2"]}, "note": 1, "way": "air", "town": Town(zip=89), "stage": None}
+
+
+class KitTest(unittest.TestCase):
+    def test_each_change_follows_the_messages_of_its_method(self) -> None:
+        kit = ActorKit(Sale, "a*")
+        kit.actor.end()  # of no state
+        kit.actor.place(3)
+        kit.actor.place(3)
+        kit.actor.pay()
+        kit.mend(lambda sale: setattr(sale, "count", 4)).actor.end()
+        self.assertEqual([CHANGES, "receipts", CHANGES, CHANGES, CHANGES], [each.object for each in kit.sent])
+        changes = [ActorState.of(Sale, each.args[0]) for each in kit.sent if each.object == CHANGES]
+        self.assertEqual([("a*", 3), ("a*", 3), ("a*", 4), ("a*", None)],
+                         [(key, sale and sale.count) for key, sale in changes])
+        self.assertEqual(sorted({each.number for each in changes}), [each.number for each in changes])
+
+    def test_a_refused_change_is_kept_and_does_not_go_to_refused(self) -> None:
+        kit = ActorKit(Sale, 1)
+        kit.stub(CHANGES, mock.Mock(side_effect=holdfast.TooLarge("too large")))
+        kit.actor.place(1)
+        kit.retry(kit.failed[0])
+        self.assertEqual(([CHANGES], None), ([each.message.object for each in kit.failed], kit.state.note))
+
+    def test_a_mended_state_must_fit_plain_annotations_too(self) -> None:
+        kit = ActorKit(Sale, 1)
+        self.assertRaises(holdfast.NoSuchObject, kit.mend, print)
+        kit.actor.place(1)
+        for name, value in MISFITS.items():
+            with self.assertRaisesRegex(BadArguments, "'" + name):
+                kit.mend(lambda sale: setattr(sale, name, value))
+        self.assertRaisesRegex(TypeError, "in place", kit.mend, lambda sale: {"count": 2})
+        self.assertEqual({"a": [1, 2.5]}, kit.mend(lambda sale: sale.sizes.update(a=[1, 2.5])).state.sizes)
+
+    def test_the_queue_needs_a_name(self) -> None:
+        for name in "", "a*", "~a", "x" * 256, 1:
+            with self.assertRaisesRegex(TypeError, "name of a queue"):
+                type("Bad", (Actor,), {}, changes_to=name)
+
+    def test_an_item_is_upgraded_and_one_that_does_not_fit_fails_when_it_is_used(self) -> None:
+        item = {"actor": "python_sale/1", "key": "1", "number": 7, "version": 1, "state": {"dozens": 2}}
+        self.assertEqual(24, ActorState.of(Sale, item).state.count)
+        self.assertEqual(("1", {"dozens": 2}), ActorState.of("python_sale", item))
+        later = ActorState.of(Sale, dict(item, version=3))
+        self.assertRaisesRegex(TypeError, "version 3", getattr, later.state, "count")
+        self.assertRaisesRegex(TypeError, "no change of", ActorState.of, "cart", item)
+
+
+class HostTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.m = holdfast.Manager(HOST, authkey=KEY)
+        cls.addClassCleanup(cls.m.shutdown)
+        cls.changes = cls.m.named(CHANGES).Queue()
+        cls.m.run_actors(Sale)
+
+    def setUp(self) -> None:
+        self.key = uuid.uuid4().hex + "*"
+
+    def placed(self, count: int, suffix: str = "") -> Sale:
+        sale = self.m.actor(Sale, self.key + suffix)
+        sale.place(count)
+        return sale
+
+    def test_a_state_has_its_types_or_is_as_it_is_stored(self) -> None:
+        self.assertIsNone(self.m.state(Sale, self.key))
+        self.placed(3)
+        sale = self.m.state(Sale, self.key)
+        self.assertEqual((Stage.PAYING, Decimal("1.5"), Town()), (sale.stage, sale.total, sale.town))
+        self.assertEqual("1.5", self.m.state("python_sale", self.key)["total"])
+        self.assertRaises(holdfast.NoSuchObject, self.m.state, "python_sail", 1)
+        self.assertRaisesRegex(TypeError, "key of an actor", self.m.state, "python_sale", 1.5)
+
+    def test_a_search_compares_values_of_each_type(self) -> None:
+        for count in 1, 2, 30:
+            self.placed(count, str(count))
+        for where, counts in [({"stage": Stage.PAYING, "town.name": "Ulm", "note": None}, [1, 2, 30]),
+                              ("stage=PAID", []), ([("total", ">", Decimal("0.5")), "count!=30"], [2]),
+                              ([("total", "<", Decimal(9))], [1, 2]), ({"term": timedelta(days=2)}, [2]),
+                              ([("placed", ">=", NOON + timedelta(days=2))], [2, 30]), ({"town": Town("X")}, [])]:
+            self.assertEqual([(self.key + str(count), count) for count in counts],
+                             [(key, sale.count) for key, sale in self.m.states(Sale, where, prefix=self.key)], where)
+        self.assertEqual(3, len(list(self.m.states("python_sale", {"stage": Stage.PAYING}, prefix=self.key))))
+        self.assertRaisesRegex(BadArguments, "count", list, self.m.states(Sale, {"cont": 1}))
+        self.assertRaisesRegex(TypeError, "equality", self.m.states, Sale, {"count >": 1})
+
+    def test_the_worker_checks_a_mended_state(self) -> None:
+        sale = self.placed(1)
+        self.m.mend(Sale, self.key, {"stage": Stage.PAID, "town.name": "Bonn", "total": Decimal("9.90")})
+        self.m.mend(Sale, self.key, lambda now: now.sizes.update(a=[1.0]))
+        self.m.mend("python_sale", self.key, lambda now: now.update(count=5))
+        name = "python_sale/" + self.key.replace("*", "%2A")
+        self.m.host.mend_state(name, self.m.host.actor_state(name)["number"], ["town.zip=123"])
+        now = self.m.state(Sale, self.key)
+        self.assertEqual((Stage.PAID, Town("Bonn", "123"), "9.90", "{'a': [1.0]}", 5),
+                         (now.stage, now.town, str(now.total), repr(now.sizes), now.count))
+        for change in {"count": "abc"}, {"stage": 7}, {"total": "much"}, {"cont": 1}:
+            self.assertRaises(BadArguments, self.m.mend, "python_sale", self.key, change)
+        with self.assertRaises(holdfast.StaleToken):
+            self.m.mend(Sale, self.key, lambda now: sale.place(2) or setattr(now, "count", 9))
+        self.assertRaises(holdfast.NoSuchObject, self.m.mend, Sale, "nobody", {"count": 1})
+
+    def test_a_follower_and_the_queue_get_changes_and_the_deletion(self) -> None:
+        follower = self.m.follow(Sale, self.key)
+        self.assertIsNone(next(follower))
+        sale = self.placed(1)
+        self.assertEqual(1, next(follower).count)
+        self.assertEqual(1, self.m.until(Sale, self.key, lambda now: now.count, timeout=0).count)
+        self.assertRaises(holdfast.Timeout, self.m.until, Sale, self.key, lambda now: False, 0.01)
+        self.m.mend(Sale, self.key, {"count": 2})
+        sale.end()
+        self.assertIsNone(next(follower))
+        own = (sale for key, sale in (ActorState.of(Sale, item) for item in iter(lambda: self.changes.get(timeout=60),
+                                                                                 None)) if key == self.key)
+        self.assertEqual([1, 2, None], [next(own).count, next(own).count, next(own)])
+
+    def test_reads_go_on_after_a_failover_and_a_search_asks_no_further_than_it_is_read(self) -> None:
+        def state(number: int) -> Dict[str, Any]:
+            return {"actor": "python_sale/1", "key": "1", "number": number, "version": 2, "state": {"count": number}}
+
+        lost = holdfast.Unavailable("no leader"), holdfast.Unknown("lost")
+        answers = [state(1), *lost, state(1), state(2), holdfast.Denied("no more"),
+                   {"states": [], "next": "a"}, *lost, {"states": [state(3)], "next": "b"}]
+        with mock.patch.object(type(self.m.host), "_call", side_effect=answers), mock.patch("holdfast.states.time"):
+            follower = self.m.follow(Sale, 1)
+            self.assertEqual([1, 2], [next(follower).count, next(follower).count])
+            self.assertRaises(holdfast.Denied, next, follower)
+            self.assertEqual(3, next(self.m.states(Sale)).state.count)
+
+    def test_a_follower_ends_with_its_manager(self) -> None:
+        with holdfast.Manager(HOST, authkey=KEY) as other:
+            follower = other.follow(Sale, self.key)
+            next(follower)
+        self.assertRaises(holdfast.HoldfastError, next, follower)
+
+    def test_with_asyncio(self) -> None:
+        async def main() -> None:
+            async with holdfast.aio.Manager(HOST, authkey=KEY) as m:
+                for kind, count_of in (Sale, lambda sale: sale.count), ("python_sale", lambda sale: sale["count"]):
+                    key = self.key + str(kind is Sale)
+                    follower = m.follow(kind, key)
+                    self.assertIsNone(await follower.__anext__())
+                    mended = asyncio.create_task(m.until(kind, key, lambda sale: count_of(sale) == 7))
+                    await m.actor(Sale, key).place(1)
+                    self.assertEqual([1, 1], [count_of(await m.state(kind, key)), count_of(await follower.__anext__())])
+                    await m.mend(kind, key, {"count": 7})
+                    self.assertEqual(7, count_of(await mended))
+                    self.assertEqual([key], [its async for its, _ in m.states(kind, [("count", ">", 6)], prefix=key)])
+                with self.assertRaisesRegex(TypeError, "async for"):
+                    await m.states("python_sale")
+                with self.assertRaises(holdfast.Timeout):
+                    await m.until(Sale, "nobody", lambda sale: True, timeout=0.01)
+        asyncio.run(main())
