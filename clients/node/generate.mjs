@@ -11,7 +11,7 @@ const MORE = {
   semaphore: 'Exclusive',
   rwlock: 'ReadersAndWriter',
 };
-const RESERVED = new Set(['function', 'default']);
+const RESERVED = new Set(['function', 'default', 'delete']);
 const LONGEST_LINE = 120;
 
 const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());

@@ -1733,7 +1733,8 @@ export interface Host {
    */
   clients(prefix?: string, after?: string, limit?: Integer): Promise<{ clients: ({ client: string; name: string;
       language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number; silent_ms:
-      number; holds: number; waits: number; calls: number })[]; next: string | null }>;
+      number; holds: number; waits: number; calls: number; worker?: { name: string; offers: string[]; more: number;
+      connections: number } | null })[]; next: string | null }>;
 
   /**
    * Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that was removed
@@ -1814,7 +1815,7 @@ export interface Host {
    * user needs the permission for it on the actor's name.
    */
   mendState(actor: string, number: Integer, changes?: readonly unknown[], state?: object | null, version?: Integer |
-      null, delete?: boolean): Promise<void>;
+      null, delete_?: boolean): Promise<void>;
 
   /**
    * Returns what is stuck, and why: clients that wait for each other, holders that have gone silent while others
@@ -1832,17 +1833,17 @@ export interface Host {
       | 'held' | 'calm'; items: number; leased: number; dead: number; max: number; takers: number; putters: number;
       in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[]; clients: ({ client: string; name:
       string; language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number;
-      silent_ms: number; holds: number; waits: number; calls: number })[]; clients_total: number; nodes: ({ id: string;
-      address: string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({
-      ago_ms: number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota:
-      string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
-      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk:
-      number; waiting: number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms:
-      number; text: string } | null; kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits:
-      number })[]; tasks: ({ name: string; running: number; waiting: number; retrying: number; failed_attempts: number;
-      last_error: { ago_ms: number; text: string } | null })[] })[]; losses: ({ object: string; type: string; outcome:
-      'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null
-      }>;
+      silent_ms: number; holds: number; waits: number; calls: number; worker?: { name: string; offers: string[]; more:
+      number; connections: number } | null })[]; clients_total: number; nodes: ({ id: string; address: string; owner:
+      boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms: number; text: string
+      })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string; objects: { used: number;
+      limit: number | null }; items: { used: number; limit: number | null }; bytes: { used: number; limit: number | null
+      } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk: number; waiting: number; delay: {
+      ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } | null;
+      kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
+      string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
+      text: string } | null })[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what:
+      string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
