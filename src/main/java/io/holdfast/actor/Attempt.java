@@ -37,13 +37,18 @@ class Attempt extends PromisedCall {
   private volatile boolean hasFoundOperation;
 
   Attempt(MessageRelay.Message sent, ActorCell from, long ageMs, long floor, Attempt before, PartitionLayout layout) {
+    this(sent, sent.whole(), from, ageMs, floor, before, layout);
+  }
+
+  private Attempt(MessageRelay.Message sent, MessageSent whole, ActorCell from, long ageMs, long floor, Attempt before,
+      PartitionLayout layout) {
     super(new CallData(CallTarget.of(sent.fact.call().object()), sent.fact.call().op(),
-        Arguments.of(sent.fact.call().args()),
+        Arguments.of(whole.call().args()),
         new Caller(Sender.outbox(from.shard.table().host().partition(), layout.partitionOf(sent.fact.call().object()))
             .session(), holder(sent, from), sent.fact.number(), floor), NO_DEADLINE, null, null, sent.trace));
     mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
     this.from = from;
-    message = sent.fact;
+    message = whole;
     expected = sent.expected;
     this.before = before;
     this.layout = layout;

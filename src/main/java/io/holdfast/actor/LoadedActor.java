@@ -137,7 +137,7 @@ final class LoadedActor implements ObjectEnvironment {
     }
     MessageRelay.Message message = table.relay().add(cell, unnumbered, expected, trace);
     unreleased.add(message);
-    return message.fact;
+    return new MessageSent(message.fact.number(), unnumbered.call(), unnumbered.toActor());
   }
 
   private void release() {

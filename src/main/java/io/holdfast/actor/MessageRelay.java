@@ -6,6 +6,7 @@ import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Sender;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Clock;
@@ -67,7 +68,7 @@ final class MessageRelay {
 
   /** A message that is not delivered, or whose sender has not stored that yet. */
   static final class Message {
-    final MessageSent fact;
+    final MessageSent fact; // of a task without its arguments; see whole()
     final TraceContext trace; // null for none
     final OutcomeExpected expected; // as it was sent; null for a plain message, and for a task, which may wait long
     final OpenTask task; // null unless it is one
@@ -85,6 +86,11 @@ final class MessageRelay {
       this.trace = trace;
       this.lane = lane;
       this.sinceMs = sinceMs;
+    }
+
+    MessageSent whole() {
+      return task == null ? fact : new MessageSent(fact.number(),
+          new ObjectCall(fact.call().object(), fact.call().op(), task.arguments()), false);
     }
   }
 
@@ -203,11 +209,13 @@ final class MessageRelay {
     String name = fact.call().object();
     OpenTask task = expected == null ? null
         : expected.task().map(terms -> new OpenTask(terms, sender.counts.tasks(name),
-            expected.then().filter(Continuation::takesOutcome).isPresent())).orElse(null);
+            expected.then().filter(Continuation::takesOutcome).isPresent(), fact.call().args())).orElse(null);
     Target target = (task == null ? targets : tasks).computeIfAbsent(name, first -> new Target(name, task != null));
     Lane lane = target.lanes.computeIfAbsent(task == null ? sender : fact.number(),
         key -> new Lane(key, sender, target));
-    Message message = new Message(fact, task == null ? expected : null, task, trace, lane, loop.nowMs());
+    Message message = task == null ? new Message(fact, expected, null, trace, lane, loop.nowMs())
+        : new Message(new MessageSent(fact.number(), task.counts.callOf(name, fact.call().op()), false), null, task,
+            trace, lane, loop.nowMs());
     lane.messages.add(message);
     if (lane.messages.size() == 1) {
       target.byAge.add(lane);
@@ -517,7 +525,7 @@ final class MessageRelay {
   synchronized FailedMessage shown(Message message, AttemptFailed latest) {
     String trouble = message.lane.messages.peek() == message ? troubleOf(message) : null;
     return new FailedMessage(message.lane.sender.name, Long.toString(message.fact.number()), true, Optional.empty(),
-        message.fact.call(), loop.nowMs() - message.sinceMs, 0, trouble != null ? ActorObject.shown(trouble)
+        message.whole().call(), loop.nowMs() - message.sinceMs, 0, trouble != null ? ActorObject.shown(trouble)
             : latest == null ? "" : "attempt " + latest.failures() + " of " + message.task.terms.attempts()
                 + " has failed: " + latest.error(), "");
   }

@@ -1,5 +1,8 @@
 package io.holdfast.actor;
 
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+
 /** What the {@link MessageRelay} knows of a task besides its message. Guarded by the relay. */
 final class OpenTask {
   private static final long FIRST_WAIT_MS = 500;
@@ -15,12 +18,18 @@ final class OpenTask {
   long untilMs;
   /** Why it could not run the last time; null if it could. */
   String trouble;
+  private final byte[] arguments; // as values they would take five times the heap
   private int waits; // how often in a row
 
-  OpenTask(TaskTerms terms, TaskCounts counts, boolean wantsResult) {
+  OpenTask(TaskTerms terms, TaskCounts counts, boolean wantsResult, Value arguments) {
+    this.arguments = ValueJson.toBytes(arguments);
     this.wantsResult = wantsResult;
     this.terms = terms;
     this.counts = counts;
+  }
+
+  Value arguments() {
+    return ValueJson.fromBytes(arguments);
   }
 
   /** An attempt has ended, and the task has not. @return how long it pauses */
