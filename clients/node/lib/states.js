@@ -10,6 +10,8 @@ const WAIT_MS = 20_000;
 const FIRST_PAUSE_MS = 50;
 const LONGEST_PAUSE_MS = 1_000;
 
+const whole = (value) => inspect(value, { depth: null, maxArrayLength: null, maxStringLength: null });
+
 /** @typedef {{actor: string, key: string, number: number, version: number, state: any}} ActorState */
 
 function isPlain(value) {
@@ -77,11 +79,13 @@ class States {
     if (state === null) {
       throw new errors.NoSuchObject(`'${actor}' has no state, and mending makes none; check the key`);
     }
+    const before = new Map(typeof changes === 'function' ? Object.entries(state).map(([k, v]) => [k, whole(v)]) : []);
     const wanted = typeof changes === 'function' ? await changes(state) : changes;
     if (!isPlain(wanted)) {
       throw new TypeError(`the changes are an object such as {status: 'paid'}, not ${inspect(wanted)}`);
     }
-    const all = Object.entries(wanted).map(([path, value]) => (value === undefined ? [path] : [path, value]));
+    const all = Object.entries(wanted).filter(([path, value]) => before.get(path) !== whole(value))
+      .map(([path, value]) => (value === undefined ? [path] : [path, value]));
     if (all.length > 0) await this.#host.with({ signal }).mendState(actor, number, all);
   }
 

@@ -147,3 +147,7 @@ class _StatesOrNamesake(Remote):
 
     def __anext__(self) -> Any:
         return self.__aiter__().__anext__()
+
+    def __getattr__(self, name: str) -> Any:
+        is_of_loop = name == "aclose" and hasattr(self, "_states")
+        return getattr(self._states, name) if is_of_loop else super().__getattr__(name)

@@ -1,4 +1,5 @@
 """What threads and asyncio share when they read, search, mend and follow the states of actors."""
+import contextlib
 import re
 import time
 from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
@@ -108,6 +109,10 @@ def mending(kind: Any, stored: Data, change: Change[Any]) -> Optional[Data]:
     asked = {"actor": stored["actor"], "number": stored["number"]}
     if isinstance(change, Mapping):
         changes = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
+        if not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
+            from .actors import turns
+            with contextlib.suppress(TypeError):  # then they are what lets the class take it
+                asked.update(state=turns.state_of(typed(kind, stored)), version=kind._version)
         return dict(asked, changes=changes) if changes else None
     from .actors import states
     mended = states.changed(None if isinstance(kind, str) else kind, stored, change)
@@ -149,6 +154,12 @@ class Following(Reading):
                           "longer" % self._name)
         host = within(self.host, min(left + ANSWER_S, 2 * WAIT_S))
         return host.actor_state(self._name, self._seen, min(left, WAIT_S))
+
+    def pause_after(self, error: HoldfastError) -> float:
+        if isinstance(error, (Unavailable, Unknown)) and not self.left():
+            raise Timeout("the state of '%s' could not be read in time (%s); wait longer" % (self._name, error)) \
+                from error
+        return super().pause_after(error)
 
     def is_news(self, stored: Data) -> bool:
         seen, self._seen, self._pause = self._seen, stored["number"], 0.0

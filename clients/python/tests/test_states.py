@@ -11,7 +11,7 @@ from unittest import mock
 
 import holdfast
 import holdfast.aio
-from holdfast import Actor, ActorKit, ActorState, BadArguments, Message
+from holdfast import Actor, ActorKit, ActorState, BadArguments, Message, state_calls
 from holdfast.actor_names import defined
 
 from .host import HOST, KEY
@@ -93,6 +93,8 @@ class KitTest(unittest.TestCase):
         for name, value in MISFITS.items():
             with self.assertRaisesRegex(BadArguments, "'" + name):
                 kit.mend(lambda sale: setattr(sale, name, value))
+        self.assertRaisesRegex(BadArguments, "'count", kit.mend, lambda sale: setattr(sale, "count", True))
+        self.assertRaisesRegex(TypeError, "no attribute 'cont'", kit.mend, lambda sale: setattr(sale, "cont", 2))
         self.assertRaisesRegex(TypeError, "in place", kit.mend, lambda sale: {"count": 2})
         self.assertEqual({"a": [1, 2.5]}, kit.mend(lambda sale: sale.sizes.update(a=[1, 2.5])).state.sizes)
 
@@ -105,6 +107,8 @@ class KitTest(unittest.TestCase):
         item = {"actor": "python_sale/1", "key": "1", "number": 7, "version": 1, "state": {"dozens": 2}}
         self.assertEqual(24, ActorState.of(Sale, item).state.count)
         self.assertEqual(("1", {"dozens": 2}), ActorState.of("python_sale", item))
+        mend = state_calls.mending(Sale, item, {"note": "seen"})
+        self.assertEqual((2, 24), (mend["version"], mend["state"]["count"]))
         later = ActorState.of(Sale, dict(item, version=3))
         self.assertRaisesRegex(TypeError, "version 3", getattr, later.state, "count")
         self.assertRaisesRegex(TypeError, "no change of", ActorState.of, "cart", item)
@@ -146,6 +150,7 @@ class HostTest(unittest.TestCase):
                              [(key, sale.count) for key, sale in self.m.states(Sale, where, prefix=self.key)], where)
         self.assertEqual(3, len(list(self.m.states("python_sale", {"stage": Stage.PAYING}, prefix=self.key))))
         self.assertRaisesRegex(BadArguments, "count", list, self.m.states(Sale, {"cont": 1}))
+        self.assertRaisesRegex(BadArguments, "compared", list, self.m.states("python_sale", {"term": timedelta(2)}))
         self.assertRaisesRegex(TypeError, "equality", self.m.states, Sale, {"count >": 1})
 
     def test_the_worker_checks_a_mended_state(self) -> None:
@@ -190,6 +195,8 @@ class HostTest(unittest.TestCase):
             self.assertEqual([1, 2], [next(follower).count, next(follower).count])
             self.assertRaises(holdfast.Denied, next, follower)
             self.assertEqual(3, next(self.m.states(Sale)).state.count)
+        with mock.patch.object(type(self.m.host), "_call", side_effect=lost):
+            self.assertRaises(holdfast.Timeout, self.m.until, Sale, 1, bool, 0)
 
     def test_a_follower_ends_with_its_manager(self) -> None:
         with holdfast.Manager(HOST, authkey=KEY) as other:
@@ -207,6 +214,7 @@ class HostTest(unittest.TestCase):
                     mended = asyncio.create_task(m.until(kind, key, lambda sale: count_of(sale) == 7))
                     await m.actor(Sale, key).place(1)
                     self.assertEqual([1, 1], [count_of(await m.state(kind, key)), count_of(await follower.__anext__())])
+                    await follower.aclose()
                     await m.mend(kind, key, {"count": 7})
                     self.assertEqual(7, count_of(await mended))
                     self.assertEqual([key], [its async for its, _ in m.states(kind, [("count", ">", 6)], prefix=key)])

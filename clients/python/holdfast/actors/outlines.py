@@ -33,7 +33,7 @@ def outline(kind: Any) -> Any:
 def _of_class(kind: Any, around: Tuple[Any, ...]) -> Any:
     try:
         return {name: _outline(hint, (*around, kind)) for name, hint in attributes(kind).items()}
-    except NameError:  # only a type checker knows an annotation
+    except Exception:  # only a type checker knows an annotation
         return None
 
 
@@ -82,7 +82,7 @@ def _misfit(value: Any, hint: Any, path: str) -> Optional[str]:
     if outer is Any or not isinstance(outer, type) or getattr(outer, "_is_protocol", False):
         return None
     allowed = (int, float) if outer is float else dict if hasattr(outer, "__total__") else outer  # a TypedDict
-    if not isinstance(value, allowed):
+    if not isinstance(value, allowed) or type(value) is bool and outer in (int, float):
         return "'%s' must be of the type %s, not %s" % (path, outer.__name__, type(value).__name__)
     if dataclasses.is_dataclass(outer) and outer not in registered:
         return _misfit_in(value, path + ".")

@@ -43,6 +43,10 @@ def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object
     returned = change(state)
     if inspect.iscoroutine(returned):
         returned.close()
+    for name in vars(state) if kind is not None else ():
+        if name not in attributes(kind) and not name.startswith("_") and not hasattr(kind, name):
+            raise TypeError("%s has no attribute '%s', so '%s' was not mended; it has %s"
+                            % (kind.__name__, name, stored["actor"], ", ".join(attributes(kind))))
     if repr(data(state)) != before:
         return {"state": data(state), "version": stored["version"] if kind is None else kind._version}
     if returned is not None:

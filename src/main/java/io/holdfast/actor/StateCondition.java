@@ -185,6 +185,9 @@ final class StateCondition {
   /** Whether it could equal a part with which it has no order. */
   private boolean isOfKindOf(Value part) {
     Object stored = isByOrder() ? null : plain(part);
+    if (duration != null && stored instanceof BigDecimal) { // Python stores microseconds, and others what they like
+      return false;
+    }
     return !isByOrder() && part != Value.none() && (!isWord || text == null || !(stored instanceof BigDecimal
         || stored instanceof Instant || stored instanceof Duration || stored instanceof Boolean && !isFlag()));
   }

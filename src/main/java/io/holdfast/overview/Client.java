@@ -51,7 +51,7 @@ public record Client(String client, String name, String language, String address
   /** This client as a worker. @param all the connections of that, with this one */
   Client as(Use.Worker one, List<Client> all) {
     return new Client(client, name, language, address, user, node, oneTask, connectedMs,
-        all.stream().mapToLong(Client::silentMs).min().orElse(silentMs), all.stream().mapToInt(Client::holds).sum(),
+        all.stream().mapToLong(Client::silentMs).min().orElse(silentMs), holds,
         all.stream().mapToInt(Client::waits).sum(), all.stream().mapToLong(Client::calls).sum(),
         Optional.of(new Worker(one.name(), one.offers(), one.more(), all.size())));
   }

@@ -216,6 +216,12 @@ class StatesPageIT {
     press("Review changes", ".question", "1 change");
     press("Save", ".state dl", "count5");
     assertThat(await(objects.state(bill, Billed.class)).state().note()).isEqualTo("meanwhile");
+
+    press("Edit", ".draft", "");
+    edit("meanwhile", "mine");
+    await(bill.note("theirs"));
+    browser.await(".changed", "has changed");
+    press("Move my changes to the new state", "[role=alert]", "note has changed, too");
   }
 
   @Test

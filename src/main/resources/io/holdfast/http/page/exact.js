@@ -93,20 +93,24 @@ export function differences(before, after, path = []) {
 
 /**
  * @param {Tree} tree
- * @param {Difference[]} changes that were made to another tree
+ * @param {Difference[]} changes that were made to `base`
+ * @param {Tree} base
  * @returns {Tree} a copy with the same changes
  */
-export function withChanges(tree, changes) {
+export function withChanges(tree, changes, base) {
   const copy = structuredClone(tree);
   const part = (whole, key) => whole instanceof Map ? whole.get(key) : Array.isArray(whole) ? whole[key] : undefined;
-  for (const { path, before, after } of changes) {
+  for (const { path, after } of changes) {
+    // An item of a list has no name, so only its whole content shows that it is still the same one.
+    const own = path.slice(0, path.findLastIndex(key => typeof key === 'number') + 1 || path.length);
+    const [was, is] = [base, tree].map(whole => own.reduce(part, whole)).map(one => one && compact(one));
     const [parent, key] = [path.slice(0, -1).reduce(part, copy), path.at(-1)];
-    if (parent instanceof Map && typeof key === 'string') {
+    if (was !== is || !(typeof key === 'string' ? parent instanceof Map : Array.isArray(parent))) {
+      throw new Error(`${own.join('.')} has changed, too. Cancel, and edit the new state.`);
+    } else if (parent instanceof Map) {
       after ? parent.set(key, after) : parent.delete(key);
-    } else if (Array.isArray(parent) && parent[key] && compact(parent[key]) === compact(before)) {
-      parent[key] = after;
     } else {
-      throw new Error(`${path.join('.')} is no longer where it was. Cancel, and edit the new state.`);
+      parent[key] = after;
     }
   }
   return copy;

@@ -98,7 +98,7 @@ function Editor({ name, now, onClose }) {
     });
   });
   const move = attempt((state, changes) => {
-    setText(indented(withChanges(now.state, changes)));
+    setText(indented(withChanges(now.state, changes, base.state)));
     setBase(now);
   });
   const isOld = now.number !== base.number;
