@@ -46,6 +46,7 @@ class MessageTest {
         .map(String::strip).sorted()).containsExactlyElementsOf("""
         actors.failed(query)
         actors.offered(version)
+        actors.states(query)
         backup.end(backup, partition)
         backup.hold(backup, partition) [(path, bytes)]
         backup.keep(backup, partition)
