@@ -14,7 +14,7 @@ import holdfast.aio
 from holdfast import Actor, ActorKit, ActorState, BadArguments, Message, state_calls
 from holdfast.actor_names import defined
 
-from .host import HOST, KEY
+from .host import starts_hosts
 
 NOON = datetime(2026, 12, 1, 12, tzinfo=timezone.utc)
 CHANGES = "sale-changes"
@@ -114,10 +114,14 @@ class KitTest(unittest.TestCase):
         self.assertRaisesRegex(TypeError, "no change of", ActorState.of, "cart", item)
 
 
+@starts_hosts
 class HostTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
-        cls.m = holdfast.Manager(HOST, authkey=KEY)
+        private = holdfast.Manager()
+        cls.addClassCleanup(private.shutdown)
+        cls.at = private._host.bridge, private._host.key
+        cls.m = holdfast.Manager(*cls.at)
         cls.addClassCleanup(cls.m.shutdown)
         cls.changes = cls.m.named(CHANGES).Queue()
         cls.m.run_actors(Sale)
@@ -199,14 +203,14 @@ class HostTest(unittest.TestCase):
             self.assertRaises(holdfast.Timeout, self.m.until, Sale, 1, bool, 0)
 
     def test_a_follower_ends_with_its_manager(self) -> None:
-        with holdfast.Manager(HOST, authkey=KEY) as other:
+        with holdfast.Manager(*self.at) as other:
             follower = other.follow(Sale, self.key)
             next(follower)
         self.assertRaises(holdfast.HoldfastError, next, follower)
 
     def test_with_asyncio(self) -> None:
         async def main() -> None:
-            async with holdfast.aio.Manager(HOST, authkey=KEY) as m:
+            async with holdfast.aio.Manager(*self.at) as m:
                 for kind, count_of in (Sale, lambda sale: sale.count), ("python_sale", lambda sale: sale["count"]):
                     key = self.key + str(kind is Sale)
                     follower = m.follow(kind, key)

@@ -5,6 +5,7 @@ import functools
 import os
 import secrets
 import threading
+from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing.managers import RemoteError
 from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
@@ -56,6 +57,7 @@ class ActorWorker:
         self._own_objects: Set[str] = set()  # not built in. They may be busy, so each is asked for its type only once
         self._stay = _Stay()
         self._closed = threading.Event()
+        self._trouble = "the host has not answered"
         self._loop: Optional[asyncio.AbstractEventLoop] = None
 
     def start(self, timeout: Optional[float] = None) -> None:
@@ -63,7 +65,10 @@ class ActorWorker:
         attached: "Future[None]" = Future()
         threading.Thread(target=self._attend, args=(attached,), name="holdfast-actors", daemon=True).start()
         try:
-            attached.result(timeout)
+            if not futures.wait([attached], timeout).done:
+                raise futures.TimeoutError("the actors could not attach within %g s: %s; check the host, and that it "
+                                           "has the pool 'workers'" % (timeout or 0, self._trouble))
+            attached.result()
         except BaseException:
             self.close()
             raise
@@ -129,9 +134,9 @@ class ActorWorker:
             except Exception as error:
                 if not attached.done() and isinstance(error, REFUSALS):
                     return attached.set_exception(error)
+                self._trouble = str(error).strip() or "the connection has ended"
                 if not pause and not self._closed.is_set() and threading.main_thread().is_alive():
-                    tell("the actors of the worker %s are not attached, and try again: %s", self._name,
-                         str(error).strip() or "the connection has ended")
+                    tell("the actors of the worker %s are not attached, and try again: %s", self._name, self._trouble)
             finally:
                 stay.over.set()
             pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)

@@ -29,7 +29,11 @@ public final class PlannedRequest<R> {
     this.requireRunning = requireRunning;
   }
 
-  /** The operation that gets the result. @param <T> the interface of the actor that makes the request */
+  /**
+   * The operation that gets the result.
+   *
+   * @param <T> the interface of the actor that makes the request
+   */
   public <T> PlannedRequest<R> then(BiConsumer<T, ? super R> continuation) {
     open().then(Continuations.of(own, result, continuation));
     return this;
