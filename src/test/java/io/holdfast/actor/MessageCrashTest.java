@@ -33,6 +33,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -146,6 +147,7 @@ class MessageCrashTest {
     private final AtomicLong numbers;
     private final KitHost host = new KitHost(() -> this.table, this);
     private ActorTable table;
+    private String refusal;
     private int protocol = ActorFact.PROTOCOL_OF_FAILURES;
 
     Life(List<StoredRecord> log, AtomicLong numbers) {
@@ -180,6 +182,11 @@ class MessageCrashTest {
     @Override
     public int protocol() {
       return protocol;
+    }
+
+    @Override
+    public String refusal(boolean shrinks) {
+      return refusal;
     }
 
     @Override
@@ -349,6 +356,25 @@ class MessageCrashTest {
     life.keep(Integer.MAX_VALUE);
     assertThat(call.answer().cause()).isInstanceOf(Unavailable.class).hasMessageContaining("later version");
     assertThat(log).isEmpty();
+  }
+
+  @Test
+  void aTaskThatEndsWhileTheDiskIsFullDoesNotRunAgain() {
+    AtomicLong runs = new AtomicLong();
+    Actors actors = Actors.of(Scripted.class, () -> new Scripted(Map.of("pay", actor -> {
+      actor.task(TasksTest.Echo.class, echo -> echo.of("a"));
+      return Future.succeededFuture();
+    }))).withTasks(TasksTest.Echo.class, text -> life.refusal = "full after run " + runs.incrementAndGet());
+    classes.add(this, actors.read(), actors.readTasks(new ActorDeployment((Vertx) null)));
+    start();
+    runScript("pay", null);
+    life.keep(Integer.MAX_VALUE);
+    life.loop.advance(Duration.ofMinutes(1));
+    assertThat(life.table.use().get(0).tasks().get(0).open()).isOne();
+    life.refusal = null;
+    settle();
+    assertThat(life.table.use().get(0).tasks().get(0).open()).isZero();
+    assertThat(runs).hasValue(1);
   }
 
   private void runScript(String step, TraceContext trace) {
