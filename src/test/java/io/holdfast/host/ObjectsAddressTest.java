@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.ErrorCode;
+import io.holdfast.model.ClientId;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -58,6 +59,18 @@ class ObjectsAddressTest {
         .isInstanceOfSatisfying(ReplyException.class,
         reply -> assertThat(reply.failureCode()).isEqualTo(code.number())).hasMessageStartingWith(code.label() + ": ")
         .hasMessageContaining(part);
+  }
+
+  @Test
+  void aSessionIsListedWhileItIsRenewed() {
+    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+        new JsonObject().put("op", "open").put("lease", 60_000))).body();
+    for (int i = 0; i < 300; i++) {
+      Future<?> renewed = vertx.eventBus().request("holdfast.sessions", session.copy().put("op", "renew"));
+      assertThat(request("holdfast.objects", null, op("clients", null)).toString())
+          .contains(ClientId.of(session.getString("session")));
+      join(renewed);
+    }
   }
 
   @Test

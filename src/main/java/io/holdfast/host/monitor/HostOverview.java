@@ -224,8 +224,8 @@ public final class HostOverview {
   /** The clients that are connected here; at the owner of a cluster also those that are not connected. */
   private List<Client> clients() {
     long nowMs = clock.nowMs();
-    return sessions.all().filter(session -> session.state() instanceof Session.Connected now
-        ? now.attachment().isInUse() : session.state() instanceof Session.Leased)
+    return sessions.all().flatMap(found -> isShownHere(found) ? Stream.of(found) // else it may have left just now
+            : Stream.ofNullable(sessions.find(found.id())).filter(this::isShownHere))
         .map(session -> {
           ClientInfo info = session.client();
           boolean connected = session.attachment() != null;
@@ -233,6 +233,13 @@ public final class HostOverview {
               session.user(), connected ? directory.nodeId() : "", info.oneTask(), nowMs - session.openedMs(),
               nowMs - session.lastCallMs(), 0, 0, sessions.calls(session));
         }).toList();
+  }
+
+  /** One that the leader takes to be at its own node has just come or gone there, as at each renewal on the bus. */
+  private boolean isShownHere(Session session) {
+    Session.State state = session.state();
+    return state instanceof Session.Connected now ? now.attachment().isInUse()
+        : state instanceof Session.Leased || state instanceof Session.AtNode at && at.node().equals(directory.nodeId());
   }
 
   /** What all hosts of the cluster know, this one first. */

@@ -309,7 +309,7 @@ public final class Connections {
   /** All that {@link #find} finds. At the leader of partition 0, these are all of the cluster. */
   public Stream<Session> all() {
     return Stream.concat(own.all(), ledgers.of(0).stream().flatMap(Ledger::all))
-        .filter(session -> find(session.id()) == session);
+        .map(Session::id).distinct().map(this::find).filter(Objects::nonNull);
   }
 
   /** How many calls of the session this node has counted. */
