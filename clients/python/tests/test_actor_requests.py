@@ -141,6 +141,24 @@ class RequestsTest(KitCase):
         self.assert_notes("2", "done")
         self.assertEqual({"buy", "run", "twice"}, set(turns.described(Heir)["methods"]))
 
+    def test_a_decorator_without_wraps_leaves_a_method_internal(self) -> None:
+        def logged(method: Any) -> Any:
+            return lambda *args: method(*args)
+
+        class Safe(holdfast.Actor, type="safe"):
+            @logged
+            @logged
+            @holdfast.internal
+            def open(self) -> None:
+                pass
+
+            @logged
+            def knock(self) -> None:
+                pass
+
+        self.assertRaises(holdfast.Denied, ActorKit(Safe, 1).actor.open)
+        self.assertEqual({"knock"}, set(turns.described(Safe)["methods"]))
+
     def test_only_an_internal_method_may_be_called_cancel(self) -> None:
         self.do(lambda a: a.request(Buyer, 2, or_else=a.cancel).twice(-1))
         self.assert_notes("cancel: negative")

@@ -1,5 +1,6 @@
 """Durable objects of your own classes: the host has the state, and a worker has only the code."""
 import builtins
+import contextlib
 import copy
 import functools
 import inspect
@@ -117,7 +118,20 @@ def internal(method: F) -> F:
 
 
 def is_marked_internal(kind: Type[Any], name: str) -> bool:
-    return any(hasattr(vars(base).get(name), "_holdfast_internal") for base in kind.__mro__)
+    return any(_has_mark(vars(base).get(name), name, 8) for base in kind.__mro__)
+
+
+def _has_mark(method: Any, name: str, depth: int) -> bool:
+    """A decorator without functools.wraps has the marked method only in its closure."""
+    if hasattr(method, "_holdfast_internal"):
+        return True
+    for cell in method.__closure__ or () if depth and inspect.isfunction(method) else ():
+        with contextlib.suppress(ValueError):  # an empty cell
+            inner = cell.cell_contents
+            if inspect.isfunction(inner) and (inner.__name__ == name or "_holdfast_internal" not in vars(inner)) \
+                    and _has_mark(inner, name, depth - 1):
+                return True
+    return False
 
 
 class Actor:
