@@ -34,6 +34,8 @@ final class ActorCell {
   byte[] asRead;
   /** How many of its messages the relay has, which refer to this cell. Written under the relay's lock. */
   volatile int messages;
+  /** Of the results of its tasks that it has not stored yet. Written under this lock. */
+  volatile long resultBytes;
   private volatile Summary summary;
   private List<Share> shares; // guarded by this; those that count it; null until it is in its table
 
@@ -54,6 +56,11 @@ final class ActorCell {
   /** Whether it has a state, a reminder or a message. Otherwise it is not listed and not counted. On any thread. */
   boolean exists() {
     return summary.bytes() > 0;
+  }
+
+  /** Callable from any thread. */
+  synchronized void countResult(int moreBytes) {
+    resultBytes += moreBytes;
   }
 
   /** The record of its creation. */

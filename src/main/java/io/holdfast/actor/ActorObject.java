@@ -529,8 +529,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         return thrown == error ? refusal : refusal.then(Failures.of(thrown));
       }
       commitAll(first);
-      // beyond a quota, too: it makes up for what was accepted before
-      // It may have cancelled the task that has just ended.
+      // Beyond a quota, too: it makes up for what was accepted before. It may cancel the task that has just ended.
       commitEffects(facts.stream().filter(fact -> !(fact instanceof MessageDelivered cancelled)
           || data.message(cancelled.number()) != null).toList());
       loaded = wanted.loaded();

@@ -321,6 +321,9 @@ final class MessageRelay {
     (task == null ? lane.sender.counts.waiting : task.counts.open).addAndGet(-count);
     if (task != null && count > 0) {
       endPause(first);
+      if (first.attempt instanceof TaskRun run) {
+        run.forgotten();
+      }
     }
     lane.sender.messages -= count;
     if (!lane.messages.isEmpty()) {

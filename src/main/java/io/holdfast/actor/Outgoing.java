@@ -39,7 +39,8 @@ final class Outgoing {
       throw new BadArguments("the call of " + message.call().object() + "." + message.call().op() + " has a '" + kind
           + "' already; give one, and go on from that operation");
     } else if (!next.isWellFormed()) {
-      throw new BadArguments("the arguments for " + next.op() + " have no place " + next.slot() + " for the outcome");
+      throw new BadArguments("the arguments for " + next.op() + " have no place " + next.slot() + " for the outcome; "
+          + "correct the worker");
     }
     if (Arguments.of(next.args()).size() > 0 && bytesOf(next) > MOST_BOUND_BYTES) {
       throw new TooLarge("the further arguments for " + next.op() + " have more than " + MOST_BOUND_BYTES + " bytes, "

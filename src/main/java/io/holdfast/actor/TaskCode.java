@@ -62,8 +62,12 @@ abstract class TaskCode {
         beginNext();
       };
       run.loop().run(() -> {
+        String whyNot = run.whyNotNow();
         if (isReplaced() || run.isCancelled()) {
           run.stopped();
+          release.run();
+        } else if (whyNot != null) {
+          run.cannotRun(whyNot);
           release.run();
         } else {
           begin(run, release);

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.Loop;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 
 /**
  * An attempt whose message is a task. It goes to {@link TaskCode} in place of an object. It is answered on the loop of
@@ -26,6 +27,7 @@ final class TaskRun extends Attempt {
   private volatile End end = End.NOT_RUN;
   private volatile boolean isRunning;
   private volatile boolean isStored;
+  private volatile int resultBytes; // as its sender counts them
 
   TaskRun(MessageRelay.Message sent, ActorCell from, TaskCode code) {
     super(sent, from, 0, 0, null, PartitionLayout.UNDIVIDED);
@@ -44,6 +46,12 @@ final class TaskRun extends Attempt {
     return new TaskAttempt(terms.id(from.name), from.name, number);
   }
 
+  /** Why it must not begin now; null if it may. Results wait in the heap until their actor has stored them. */
+  String whyNotNow() {
+    return from.resultBytes <= Effects.MOST_OUTBOX_BYTES ? from.shard.table().journal().refusal(true)
+        : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";
+  }
+
   // ---------------------------------------------------------------- what its code says, on its loop
 
   void began() {
@@ -54,6 +62,10 @@ final class TaskRun extends Attempt {
   }
 
   void returned(Value result) {
+    if (!isAnswered() && !isCancelled()) { // else the relay has let go of it
+      resultBytes = (int) Weight.of(result, Effects.MOST_CALL_BYTES);
+      from.countResult(resultBytes);
+    }
     end(End.FINAL, result, null);
   }
 
@@ -104,6 +116,11 @@ final class TaskRun extends Attempt {
   }
 
   // ---------------------------------------------------------------- what the relay asks
+
+  /** Its task has left the outbox. */
+  void forgotten() {
+    from.countResult(-resultBytes);
+  }
 
   boolean isRunning() {
     return isRunning;

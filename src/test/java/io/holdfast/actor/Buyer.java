@@ -26,6 +26,8 @@ public interface Buyer {
 
   Future<List<String>> notes();
 
+  Future<List<String>> takeNotes();
+
   Future<Integer> twice(int number);
 
   @Internal

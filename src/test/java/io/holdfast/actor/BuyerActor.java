@@ -53,6 +53,13 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   }
 
   @Override
+  public Future<List<String>> takeNotes() {
+    List<String> all = state().notes();
+    delete();
+    return Future.succeededFuture(all);
+  }
+
+  @Override
   public Future<Integer> twice(int number) {
     return number < 0 ? Future.failedFuture(new IllegalStateException("negative"))
         : note("twice " + number).map(2 * number);

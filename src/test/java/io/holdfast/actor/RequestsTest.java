@@ -145,6 +145,15 @@ class RequestsTest {
   }
 
   @Test
+  void anActorWhoseResultIsTooLargeChangesNothing() {
+    steps.add(actor -> actor.note("x".repeat(1_010_000)));
+    kit.actor(Buyer.class, "2").run();
+    run(actor -> actor.request(Buyer.class, "2", Buyer::takeNotes).then(Buyer::gotTexts).orElse(Buyer::failed));
+    assertThat(notes()).singleElement().asString().startsWith("TooLarge: buyer/2.take_notes had no effect");
+    assertThat(kit.actor(Buyer.class, "2").notes().result()).hasSize(1);
+  }
+
+  @Test
   void aRequestOutlivesARestartButItsOutcomeNotADeletion() {
     run(actor -> askGate(actor, "abc").then(Buyer::gotText));
     kit.restart();
@@ -200,7 +209,7 @@ class RequestsTest {
     kit.advance(Duration.ofSeconds(1));
     assertThat(notes()).containsExactly("2", "done");
     assertThat(Recorder.model(Buyer.class).operations()).extracting(OperationModel::name)
-        .containsExactly("notes", "run", "twice");
+        .containsExactly("notes", "run", "take_notes", "twice");
   }
 
   public static class Plain {

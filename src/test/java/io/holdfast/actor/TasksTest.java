@@ -301,9 +301,30 @@ class TasksTest {
       steps.add(half);
       actor.send(Buyer.class, "1", Buyer::run);
     }));
-    kit.stub(Echo.class, text -> result).advance(Duration.ofSeconds(5));
+    kit.stub(Echo.class, text -> result).advance(Duration.ofMinutes(1));
     assertThat(kit.sent()).filteredOn(call -> call.object().equals("log")).hasSize(48);
     assertThat(kit.failed()).isEmpty();
+  }
+
+  @Test
+  void noTaskBeginsWhileManyResultsWaitForTheirActor() {
+    List<String> ran = new ArrayList<>();
+    String result = "r".repeat(900_000);
+    kit.stub("buyer/1", call -> {
+      if (isDown) {
+        throw new Unavailable("its continuations cannot run");
+      }
+      return null;
+    }).restart(buyers.withTasks(Echo.class, text -> ran.add(text) ? result : "", 1));
+    isDown = true;
+    run(actor -> IntStream.range(0, 60).forEach(i -> actor.task(Echo.class, echo -> echo.of("")).then(Buyer::gotText)));
+    kit.advance(Duration.ofSeconds(2));
+    assertThat(ran).as("those in the outbox, and as many again").hasSizeBetween(30, 40);
+    assertThat(use().lastError().orElseThrow().text()).contains("has not taken the results");
+    isDown = false;
+    kit.advance(Duration.ofMinutes(1));
+    assertThat(ran).hasSize(60);
+    assertThat(use().open()).isZero();
   }
 
   @Test
