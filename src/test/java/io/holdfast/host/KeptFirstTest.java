@@ -78,6 +78,12 @@ class KeptFirstTest {
     return call.answer();
   }
 
+  /** As every entrance does it: no client has a session with a lease before that is durable. */
+  private Session openSession() {
+    Session session = host.sessions().open(60_000, CLIENT);
+    return await(session.kept().map(session));
+  }
+
   private void create(String type, String name, Object... options) {
     await(host.create(type, name, DictValue.of(options)));
   }
@@ -147,8 +153,8 @@ class KeptFirstTest {
   void aLockPassesOnWhenTheEndOfItsHoldersSessionIsKept() {
     start();
     create("lock", "door");
-    Session holder = host.sessions().open(60_000, CLIENT);
-    Session other = host.sessions().open(60_000, CLIENT);
+    Session holder = openSession();
+    Session other = openSession();
     await(callAs(holder, 1, "door", "acquire"));
     Future<Value> next = callAs(other, 1, "door", "acquire");
     journal.hold(record -> record instanceof SessionEnded);
@@ -164,7 +170,7 @@ class KeptFirstTest {
   void aSnapshotKnowsOfADropThatIsNotAnsweredYet() {
     start();
     create("counter", "hits");
-    Session session = host.sessions().open(60_000, CLIENT);
+    Session session = openSession();
     journal.hold(record -> record instanceof Dropped);
     Future<Value> dropped = callAs(session, 5, "hits", "drop");
     Events.until(journal::holdsSomething, "the drop");
