@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
@@ -13,6 +12,7 @@ import io.vertx.core.Vertx;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +50,8 @@ import java.util.function.Function;
  * <p>The last parameter {@code Void... none} of some methods takes nothing. It keeps them apart from any method of your
  * own class that has the same name.
  *
- * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON
+ * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON.
+ *     For more, declare {@link Entries}
  */
 public abstract class Actor<S extends Record> implements Cloneable {
   /**
@@ -59,8 +60,9 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected Vertx vertx = ActorClass.vertxForConstructor(); // a field: a subclass may hide it, whatever it declares
   private ActorObject object; // null until the host has made the instance
+  private Map<String, EntryForm> entryForms = Map.of();
 
-  /** For subclasses. The other methods of this class cannot be used in a constructor. */
+  /** For subclasses. Of the other methods of this class, a constructor can use only {@link #entries}. */
   protected Actor() {
   }
 
@@ -114,11 +116,29 @@ public abstract class Actor<S extends Record> implements Cloneable {
   }
 
   /**
-   * Removes the state and all reminders. Messages, requests and tasks go on, but their continuations do not run. The
-   * next call finds the initial state.
+   * Removes the state, all entries and all reminders. Messages, requests and tasks go on, but their continuations do
+   * not run. The next call finds the initial state.
    */
   protected final void delete() {
     effects().delete();
+  }
+
+  /**
+   * Declares a sorted map of this actor, for data that is too large for the state. Call it for a field, or in the
+   * constructor.
+   *
+   * @param name under which the entries are stored, so it must stay: up to 100 letters, digits, hyphens and underscores
+   * @param keys {@code String}, {@code Long} or {@code Integer}
+   * @param values a class without type parameters; put a list into a record
+   */
+  protected final <K, V> Entries<K, V> entries(String name, Class<K> keys, Class<V> values, Void... none) {
+    requireConstructing("entries()");
+    entryForms = entryForms.isEmpty() ? new HashMap<>() : entryForms;
+    if (entryForms.putIfAbsent(name, EntryForm.of(name, keys, values)) != null) {
+      throw new IllegalArgumentException(getClass().getName() + " declares the entries '" + name + "' twice; give each "
+          + "its own name");
+    }
+    return new Entries<>(this, name);
   }
 
   // ---------------------------------------------------------------- other objects
@@ -264,6 +284,21 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   private Effects effects() {
     return object().effects(this);
+  }
+
+  final EntryEffects entryEffects() {
+    return object().entries(this);
+  }
+
+  final Map<String, EntryForm> declaredEntries() {
+    return entryForms;
+  }
+
+  final void requireConstructing(String method) {
+    if (object != null) {
+      throw new IllegalStateException(getClass().getName() + " calls " + method + " in an operation; declare entries "
+          + "in a field");
+    }
   }
 
   private ActorObject object() {

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageFailed;
@@ -11,15 +12,17 @@ import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateNumbered;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.model.SortedParts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the facts of one actor add up to: its state, its reminders, its outbox and its failed messages. */
+/** What the facts of one actor add up to: its state, reminders, outbox, failed messages and counts of entries. */
 final class ActorData {
   /** The time of a reminder that is not there. */
   static final long NEVER = Long.MAX_VALUE;
@@ -31,6 +34,7 @@ final class ActorData {
   private final Map<String, ReminderSet> reminders = new TreeMap<>();
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
+  private volatile Map<String, EntriesCounted> entries = Map.of(); // replaced, never changed: other threads read it
   private final ActorTraces traces = new ActorTraces();
   private final Outcomes outcomes = new Outcomes(failed::containsKey);
   private long stateBytes;
@@ -88,6 +92,11 @@ final class ActorData {
     } else if (fact instanceof SortedStateSet set) {
       apply(set.forWatchers());
       sorted = set;
+    } else if (fact instanceof EntriesCounted counted) {
+      Map<String, EntriesCounted> next = new TreeMap<>(entries);
+      next.compute(counted.name(), (name, before) -> counted.size() == 0 ? null : counted);
+      entries = next;
+      numbered = null;
     } else if (fact instanceof MessageSent sent) {
       outbox.put(sent.number(), sent);
       outboxBytes += weigh(sent);
@@ -109,6 +118,7 @@ final class ActorData {
       sorted = null;
       numbered = null;
       stateBytes = 0;
+      entries = Map.of();
       reminders.clear();
       reminderBytes = 0;
     }
@@ -124,9 +134,13 @@ final class ActorData {
   }
 
   Stream<ActorFact> snapshot() {
-    return Stream.concat(Stream.<ActorFact>of(sorted != null ? sorted : state, numbered).filter(Objects::nonNull),
-        Stream.concat(Stream.of(reminders, outbox, failed).flatMap(facts -> facts.values().stream()),
-            Stream.concat(traces.snapshot(), outcomes.snapshot())));
+    List<ActorFact> facts = new ArrayList<>();
+    facts.add(sorted != null ? sorted : state);
+    facts.addAll(entries.values());
+    facts.add(numbered); // behind all that ends it
+    Stream.of(reminders, outbox, failed).forEach(more -> facts.addAll(more.values()));
+    facts.removeIf(Objects::isNull);
+    return Stream.concat(facts.stream(), Stream.concat(traces.snapshot(), outcomes.snapshot()));
   }
 
   /** @param otherBytes of the facts that every object can have */
@@ -137,8 +151,8 @@ final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    return new Summary(stateBytes + reminderBytes + outboxBytes() + failedBytes() + traces.bytes() + otherBytes,
-        state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
+    long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
+    return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
   }
 
   /** Null if none is stored. */
@@ -160,6 +174,19 @@ final class ActorData {
 
   long stateBytes() {
     return stateBytes;
+  }
+
+  /** By name. An actor that has entries has a state, too. */
+  Map<String, EntriesCounted> entries() {
+    return entries;
+  }
+
+  long entryBytes() {
+    long bytes = 0;
+    for (EntriesCounted counted : entries.values()) {
+      bytes += counted.bytes();
+    }
+    return bytes;
   }
 
   long reminderBytes() {

@@ -24,6 +24,8 @@ sealed interface ActorFact {
   int PROTOCOL_OF_TRACES = 4;
   /** The first one that has requests and tasks. */
   int PROTOCOL_OF_OUTCOMES = 4;
+  /** The first one that has entries. */
+  int PROTOCOL_OF_ENTRIES = 4;
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
@@ -148,7 +150,29 @@ sealed interface ActorFact {
     }
   }
 
-  /** The state and the reminders are gone, and all outcomes are dropped. The messages stay, also the failed ones. */
+  /**
+   * What the actor has of the entries with this name. Replaces the fact with that name.
+   *
+   * @param space tells these entries from those that were cleared; 0 if there are none any more
+   * @param version of the class that has changed them last
+   * @param bytes of their keys and values
+   */
+  @SinceProtocol(PROTOCOL_OF_ENTRIES)
+  record EntriesCounted(String name, long space, boolean textKeys, long version, long size, long bytes)
+      implements ActorFact {
+  }
+
+  /**
+   * Follows the {@link EntriesCounted} of its space. Only the {@link EntryStore} keeps it.
+   *
+   * @param removed their keys
+   * @param put each a key and its value
+   */
+  @SinceProtocol(PROTOCOL_OF_ENTRIES)
+  record EntriesWritten(long space, long version, List<Value> removed, List<List<Value>> put) implements ActorFact {
+  }
+
+  /** The state, entries and reminders are gone, and all outcomes are dropped. The messages stay, also failed ones. */
   @SinceProtocol(PROTOCOL)
   record Deleted() implements ActorFact {
   }

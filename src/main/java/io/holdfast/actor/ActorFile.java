@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The idle actors of one copy of a partition that are not in the heap. The file is scratch: it begins empty with each
- * replay of the log, is made when it is first needed, and is deleted with the copy. Thread-safe.
+ * The idle actors and the entries of one copy of a partition that are not in the heap. The file is scratch: it begins
+ * empty with each replay of the log, is made when it is first needed, and is deleted with the copy. Thread-safe.
  *
  * <p>Changes wait in the heap until a {@link #flush} has written all of them, so a failure loses none. What the file
  * says of an actor counts only while the heap does not have that actor. Methods that read or write block, and throw
@@ -58,6 +58,7 @@ final class ActorFile {
 
   private final ActorDisk disk;
   private final IntSupplier partitions;
+  private final EntryStore entries;
   private final List<Change> changes = new ArrayList<>(); // guarded by itself
   private final Set<Long> removed = ConcurrentHashMap.newKeySet(); // incarnations that the file may still have
   private final ReadWriteLock opening = new ReentrantReadWriteLock(); // whoever uses the maps has its read lock
@@ -75,6 +76,11 @@ final class ActorFile {
   ActorFile(ActorDisk disk, IntSupplier partitions) {
     this.disk = disk;
     this.partitions = partitions;
+    entries = new EntryStore(this, partitions);
+  }
+
+  EntryStore entries() {
+    return entries;
   }
 
   ActorDisk disk() {
@@ -146,14 +152,18 @@ final class ActorFile {
       synchronized (changes) {
         batch = List.copyOf(changes);
       }
+      EntryStore.Flush ofEntries = entries.beginFlush();
+      hasChanged = true;
       try {
         takeRoom(0);
-        with(open -> write(open, batch));
+        with(open -> write(open, batch, ofEntries));
       } catch (UncheckedIOException e) {
         failed(e);
+        ofEntries.end(false);
         throw e;
       }
       written(batch);
+      ofEntries.end(true);
     }
   }
 
@@ -193,7 +203,7 @@ final class ActorFile {
   }
 
   /** In the order of each map's keys, so that each page is written once. */
-  private Void write(ActorMaps open, List<Change> batch) {
+  private Void write(ActorMaps open, List<Change> batch, EntryStore.Flush ofEntries) {
     Map<Long, IdleActor> actors = new TreeMap<>();
     Map<String, Long> names = new TreeMap<>();
     Map<String, Long> reminders = new TreeMap<>();
@@ -213,6 +223,7 @@ final class ActorFile {
     actors.forEach((key, actor) -> set(open, open.actors, key, actor == null ? null : actor.encode()));
     names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
     reminders.forEach((key, earliestMs) -> set(open, open.reminders, key, earliestMs));
+    ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
     commit(open);
     return null;
   }
@@ -341,7 +352,8 @@ final class ActorFile {
     }
   }
 
-  private <T> T read(Function<ActorMaps, T> task) {
+  /** The task must not throw: that counts as a failure of the file. */
+  <T> T read(Function<ActorMaps, T> task) {
     Function<ActorMaps, T> pinned = open -> open.read(() -> task.apply(open));
     try {
       return with(pinned);
@@ -432,6 +444,7 @@ final class ActorFile {
   /** Deletes the file. Does not block, and never fails. */
   Future<Void> close() {
     isClosed = true;
+    entries.close();
     return !hasChanged ? Future.succeededFuture() : this.<Void>inBackground(() -> {
       opening.writeLock().lock();
       try {

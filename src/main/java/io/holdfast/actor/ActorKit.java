@@ -1,6 +1,9 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.actor.EntryScan.Asked;
+import io.holdfast.actor.EntryStore.Space;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
@@ -10,6 +13,7 @@ import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
@@ -24,7 +28,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -201,8 +205,8 @@ public final class ActorKit<T> {
     for (Optional<Captured> next = all.next().result(); next.isPresent(); next = all.next().result()) {
       Captured state = next.get();
       stored.replay(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(), state.answers()));
-      stored.replay(new KeptFacts(state.made().incarnation(), state.facts() == null ? List.of(new byte[0])
-          : Arrays.stream(state.facts()).map(byte[].class::cast).toList())); // a broken one stays so
+      stored.replay(new KeptFacts(state.made().incarnation(),
+          state.facts() == null ? List.of(new byte[0]) : state.encodeAll())); // a broken one stays so
     }
     table.close(new Unavailable("the kit was restarted; call again"));
     return stored;
@@ -233,6 +237,18 @@ public final class ActorKit<T> {
       form.read(form.version(), stored.state(), data().sorted(), null, state -> read.add(record.cast(state)));
     }
     return read.stream().findAny();
+  }
+
+  /** The stored entries of this name, in the order of their keys. Give the classes that they were stored with. */
+  public <K, V> Map<K, V> entries(String entries, Class<K> keys, Class<V> values) {
+    Map<K, V> all = new LinkedHashMap<>();
+    EntriesCounted stored = data().entries().get(entries);
+    if (stored != null) {
+      table.file().entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
+          new Asked(KeyRange.ALL, false, Integer.MAX_VALUE, Long.MAX_VALUE)).entries().stream().map(EntryBytes::shown)
+          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys), JavaValues.toJava(entry.value(), values)));
+    }
+    return all;
   }
 
   /** When the reminders of the actor come next, by their names. */

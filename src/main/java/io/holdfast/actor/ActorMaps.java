@@ -1,10 +1,13 @@
 package io.holdfast.actor;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.mvstore.WriteBuffer;
+import org.h2.mvstore.type.BasicDataType;
 import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.LongDataType;
@@ -23,8 +26,37 @@ final class ActorMaps {
   final MVMap<String, Long> names;
   /** {@link ActorData.Summary#earliestMs}, in the order of the next reminders. */
   final MVMap<String, Long> reminders;
+  /** As {@link EntryStore} writes them. */
+  final MVMap<byte[], byte[]> entries;
   private final MVStore store;
   private volatile long committed;
+
+  private static final class SortedBytes extends BasicDataType<byte[]> {
+    @Override
+    public int compare(byte[] one, byte[] other) {
+      return EntryBytes.ORDER.compare(one, other);
+    }
+
+    @Override
+    public int getMemory(byte[] key) {
+      return ByteArrayDataType.INSTANCE.getMemory(key);
+    }
+
+    @Override
+    public void write(WriteBuffer out, byte[] key) {
+      ByteArrayDataType.INSTANCE.write(out, key);
+    }
+
+    @Override
+    public byte[] read(ByteBuffer in) {
+      return ByteArrayDataType.INSTANCE.read(in);
+    }
+
+    @Override
+    public byte[][] createStorage(int size) {
+      return new byte[size][];
+    }
+  }
 
   /** @param before the maps that had this file last; null if it is new */
   ActorMaps(Path file, int cacheMegabytes, ActorMaps before) throws IOException {
@@ -40,6 +72,7 @@ final class ActorMaps {
       actors = open("actors", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE);
       names = open("names", StringDataType.INSTANCE, LongDataType.INSTANCE);
       reminders = open("reminders", StringDataType.INSTANCE, LongDataType.INSTANCE);
+      entries = open("entries", new SortedBytes(), ByteArrayDataType.INSTANCE);
     } catch (IOException | RuntimeException | Error e) {
       store.closeImmediately();
       throw e;

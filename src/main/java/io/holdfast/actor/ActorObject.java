@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.AttemptFailed;
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.FailureEnded;
 import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageFailed;
@@ -21,6 +22,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
@@ -31,6 +33,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -66,6 +69,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   private final ActorData data = new ActorData();
   private LoadedActor home;
+  private EntryStore store; // null if facts are only checked
+  private long incarnation;
   private final Instances instances = new Instances();
   private Written loaded; // as the latest operation has left it; null before the first, and after a failure
   private volatile Effects effects; // null unless the user's code runs; that may go on in another thread
@@ -79,6 +84,11 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   void runsIn(LoadedActor where) {
     home = where;
+  }
+
+  void keepsEntriesIn(EntryStore where, long own) {
+    store = where;
+    incarnation = own;
   }
 
   ActorData data() {
@@ -123,10 +133,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       }
       if (home.code().isInWorkers()) {
         now.inWorker = new WorkerTurn(home, running(), operation.name(), effects, origin(), trace, waitsForCode);
-        outcome = now.inWorker.run();
+        outcome = now.inWorker.run().compose(effects::settle);
       } else {
+        if (!actor.declaredEntries().isEmpty()) {
+          effects.mayUse(new EntryEffects(home, operationContext(), home.code().state().version(), operation.reads()));
+        }
         outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
             () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future");
+        outcome = effects.entries() == null ? outcome : outcome.compose(effects::settle);
       }
     } catch (Throwable failure) {
       outcome = Future.failedFuture(waitsForCode ? orUnreadable(failure, operation, arguments) : failure);
@@ -184,10 +198,21 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     try {
       form.read(stored.version(), stored.state(), data.sorted(), actor::upgrade, read -> state[0] = read);
+      requireDeclared(actor, form);
       return form.write(() -> state[0]);
     } catch (HoldfastException unfit) {
       home.stateIsUnfit(unfit.getMessage());
       throw new Unavailable("'" + home.name() + "' cannot be used at this host: " + unfit.getMessage());
+    }
+  }
+
+  /** Under a new name the entries would seem to be gone. */
+  private void requireDeclared(Actor<?> actor, StateModel form) {
+    for (EntriesCounted stored : data.entries().values()) {
+      if (stored.version() == form.version() && !actor.declaredEntries().containsKey(stored.name())) {
+        throw new Unavailable(home.code() + " does not declare the entries '" + stored.name() + "', of which "
+            + stored.size() + " are stored; declare them under that name, or raise @StateVersion to do without them");
+      }
     }
   }
 
@@ -338,6 +363,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   private void commitAll(List<ActorFact> facts) {
     home.store();
     StateSet before = data.state();
+    Map<String, EntriesCounted> entriesBefore = data.entries();
+    List<ChangedEntries> changed = StateChanges.queueOf(home) == null ? null : EntryFacts.changedBy(facts, data);
     long number = StateNumbers.number(home);
     for (int i = 0; i < facts.size(); i++) {
       if (facts.get(i) instanceof MessageSent message) {
@@ -352,20 +379,21 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         commitTraced(facts.get(i));
       }
     }
-    if (data.state() == before) {
+    if (data.state() == before && data.entries() == entriesBefore) {
       if (StateNumbers.number(home) != number) {
         holdNumber(number);
       }
-    } else if (StateChanges.queueOf(home) != null) {
-      sendChange();
+    } else if (changed != null) {
+      sendChange(changed);
     }
     home.changed();
   }
 
   /** The message has the number that the state has with it: it adds its facts, and one to the outbox. */
-  private void sendChange() {
+  private void sendChange(List<ChangedEntries> changed) {
     long number = StateNumbers.sum(home) + (keepsTrace() ? 3 : 2);
-    commitTraced(home.send(new MessageSent(0, StateChanges.call(home, number, data.state()), false), null, trace));
+    ObjectCall call = StateChanges.call(home, number, data.state(), data.entries().values(), changed);
+    commitTraced(home.send(new MessageSent(0, call, false), null, trace));
     holdNumber(number); // also against the tokens of guarded calls, whose facts do not come here
   }
 
@@ -593,12 +621,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   Effects effects(Actor<?> instance) {
     Effects now = effects;
     if (now == null || !instances.isCurrent(instance)) {
-      IllegalStateException late = new IllegalStateException("no operation of '" + home.name() + "' runs that this "
-          + "code belongs to; use the state, messages and reminders before the Future of the operation completes");
-      home.warn("late", late.getMessage(), Refusal.stackOf(Failures.of(late))); // a callback's error reaches no caller
-      throw late;
+      throw home.late();
     }
     return now;
+  }
+
+  /** As {@link #effects}. */
+  EntryEffects entries(Actor<?> instance) {
+    EntryEffects entries = effects(instance).entries();
+    if (entries == null) {
+      throw new IllegalStateException("refused() cannot wait for entries; send this actor a message that uses them");
+    }
+    return entries;
   }
 
   String key() {
@@ -646,6 +680,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
 
   @Override
   protected void apply(ActorFact fact) {
+    EntryFacts.apply(fact, data, incarnation, store);
     data.apply(fact);
   }
 
@@ -662,6 +697,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     details.accept("state_version", data.state() == null ? Value.none() : Value.of(data.state().version()));
     details.accept("reminders", new DictValue(reminders));
     details.accept("outbox", Value.of(data.outbox().size()));
+    if (!data.entries().isEmpty()) {
+      details.accept("entries", JavaValues.toValue(StateNumbers.sizes(data.entries().values())));
+    }
     if (!data.failed().isEmpty()) {
       details.accept("failed", Value.of(data.failed().size()));
     }

@@ -118,6 +118,8 @@ final class ActorShard {
     String name = call.target().name();
     if (call.operation().equals(StateCalls.READ)) {
       reads.read(call);
+    } else if (call.operation().equals(StateCalls.ENTRIES)) {
+      reads.readEntries(call);
     } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
       spill.bring(call);
     } else {

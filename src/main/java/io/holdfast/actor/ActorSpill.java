@@ -213,6 +213,7 @@ final class ActorSpill {
     cell.counts.onDisk.addAndGet(-found.size());
     for (IdleActor earlier : found.subList(1, found.size())) {
       file.remove(earlier.keys());
+      EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
       table.totals().add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }
     return cell;

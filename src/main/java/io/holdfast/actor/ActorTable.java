@@ -83,6 +83,7 @@ public final class ActorTable {
     journal = host.journal().current();
     journal.skipNumbers(stored.highestNumber);
     file = stored.file;
+    file.entries().lead(loops.get(0));
     totals = stored.totals;
     counts = totals.byType;
     failureLog = new FailureLog(loops.get(0));
@@ -522,10 +523,13 @@ public final class ActorTable {
     Supplier<Future<Optional<Captured>>> onDisk = () -> (!page.isEmpty() || !hasFile ? Future.succeededFuture()
         : file.inBackground(() -> page.addAll(pages.get())))
         .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
-    return () -> next(all).compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one)).map(actor -> {
-      requireOpen(); // else some may have been left out
-      return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
-    });
+    // A turn whose entries were read may still run. The snapshot waits for its record only if the journal has that.
+    return () -> next(all).compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
+        .compose(one -> one.isEmpty() ? onEachShard(shard -> { }).map(one) : Future.succeededFuture(one)).map(actor -> {
+          requireOpen(); // else some may have been left out
+          return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat))
+              .map(state -> EntryFacts.withEntries(state, file.entries()));
+        });
   }
 
   private Future<Optional<Captured>> next(Iterator<ActorCell> all) {

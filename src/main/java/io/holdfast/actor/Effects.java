@@ -1,6 +1,8 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.EntriesCounted;
+import io.holdfast.actor.ActorFact.EntriesWritten;
 import io.holdfast.actor.ActorFact.MessageDelivered;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.OutcomeExpected;
@@ -16,6 +18,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,6 +54,7 @@ final class Effects {
   private StateSet toStore; // null if the state needs no fact
   private boolean isSet;
   private boolean isDeleted;
+  private EntryEffects entries; // null unless the operation may use some
   private final List<Outgoing> messages = new ArrayList<>(0);
   private final Set<String> cancelled = new LinkedHashSet<>(0); // names of tasks
   private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
@@ -74,6 +78,21 @@ final class Effects {
     toStore = ofWorker;
   }
 
+  /** Call this before anything else is done. */
+  void mayUse(EntryEffects own) {
+    entries = own;
+  }
+
+  /** Null unless it {@link #mayUse} some. */
+  EntryEffects entries() {
+    return entries;
+  }
+
+  /** The operation has this result. Completes with it, on any thread, when the {@link #facts} can be made. */
+  <T> Future<T> settle(T result) {
+    return entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
+  }
+
   Object state() {
     return state;
   }
@@ -94,6 +113,9 @@ final class Effects {
     isDeleted = true;
     reminders.clear();
     messages.forEach(Outgoing::drop);
+    if (entries != null) {
+      entries.delete();
+    }
   }
 
   /** @return what makes a request of it */
@@ -221,8 +243,14 @@ final class Effects {
       facts.add(new Deleted());
     }
     after = form == null ? null : form.write(this::state, before);
-    if (after != null && (!after.isSameAs(before) || isSet && (isDeleted || data.state() == null))) {
+    List<ActorFact> ofEntries = entries == null ? List.of() : entries.facts();
+    // The state says for the entries, too, that the actor exists, and which class is too old for it.
+    boolean needsState = !ofEntries.isEmpty()
+        && (isDeleted || data.state() == null || data.state().version() != entries.version());
+    if (after != null && (!after.isSameAs(before) || needsState || isSet && (isDeleted || data.state() == null))) {
       toStore = new StateSet(form.version(), form.requireStorable(after).parts());
+    } else if (needsState && toStore == null) {
+      throw new BadArguments("changed entries need a stored state of the same version; correct the worker");
     }
     if (toStore != null) {
       SortedParts sorted = after == null || protocol < ActorFact.PROTOCOL_OF_SORTING ? SortedParts.NONE
@@ -230,6 +258,7 @@ final class Effects {
       facts.add(sorted.equals(SortedParts.NONE) ? toStore
           : new SortedStateSet(toStore.version(), toStore.state(), sorted.natural(), sorted.compared()));
     }
+    facts.addAll(ofEntries);
     int count = isDeleted ? 0 : data.reminders().size();
     long bytes = isDeleted ? 0 : data.reminderBytes();
     for (Map.Entry<String, ReminderSet> changed : reminders.entrySet()) {
@@ -294,17 +323,20 @@ final class Effects {
 
   /** Whether these facts make the actor larger. */
   boolean grows(List<ActorFact> facts) {
-    long more = isDeleted ? -data.stateBytes() - data.reminderBytes() : 0;
+    long more = isDeleted ? -data.stateBytes() - data.entryBytes() - data.reminderBytes() : 0;
     for (ActorFact fact : facts) {
       if (fact instanceof StateSet || fact instanceof SortedStateSet) {
         more += ActorData.weigh(toStore) - (isDeleted ? 0 : data.stateBytes());
+      } else if (fact instanceof EntriesCounted counted) {
+        EntriesCounted earlier = isDeleted ? null : data.entries().get(counted.name());
+        more += counted.bytes() - (earlier == null ? 0 : earlier.bytes());
       } else if (fact instanceof ReminderSet set) {
         more += ActorData.weigh(fact) - ActorData.weigh(stored(set.name()));
       } else if (fact instanceof ReminderEnded ended) {
         more -= ActorData.weigh(stored(ended.name()));
       } else if (fact instanceof MessageDelivered ended) {
         more -= ActorData.weigh(data.message(ended.number()));
-      } else if (!(fact instanceof OutcomeExpected expected && expected.dropped())) {
+      } else if (!(fact instanceof EntriesWritten || fact instanceof OutcomeExpected its && its.dropped())) {
         more += ActorData.weigh(fact);
       }
     }

@@ -50,7 +50,7 @@ final class Instances {
   /** The instance for the next operation. Throws what the factory throws. */
   Actor<?> next(ActorClass code, ActorObject owner) {
     if (latest != null && canCopy(latest)) {
-      latest = latest.shallowCopy();
+      latest = copy(latest);
       return latest;
     }
     forget();
@@ -58,8 +58,24 @@ final class Instances {
     fresh.belongTo(owner);
     fields = new InstanceFields(fresh, code::newInstance);
     made = fresh;
-    latest = canCopy(fresh) ? fresh.shallowCopy() : fresh;
+    latest = canCopy(fresh) ? copy(fresh) : fresh;
     return latest;
+  }
+
+  /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */
+  private static Actor<?> copy(Actor<?> instance) {
+    Actor<?> copy = instance.shallowCopy();
+    Field[] all = instance.declaredEntries().isEmpty() ? null : REFERENCES.get(instance.getClass());
+    try {
+      for (int i = 0; all != null && i < all.length; i++) {
+        if (all[i].get(copy) instanceof Entries<?, ?> entries && entries.owner == instance) {
+          all[i].set(copy, new Entries<>(copy, entries.name));
+        }
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the field was made accessible", e);
+    }
+    return copy;
   }
 
   /** Of the latest instance. */
@@ -72,7 +88,7 @@ final class Instances {
     try {
       for (int i = 0; all != null && i < all.length; i++) {
         Object held = all[i].get(instance);
-        if (held == instance || refersToActor(held) || hasItemThatRefersToActor(held)) {
+        if (held == instance || !(held instanceof Entries) && (refersToActor(held) || hasItemThatRefersToActor(held))) {
           return false;
         }
       }

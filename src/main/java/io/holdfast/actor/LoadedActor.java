@@ -13,6 +13,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Clock;
+import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.ObjectLimits;
@@ -55,6 +56,7 @@ final class LoadedActor implements ObjectEnvironment {
     key = ActorNames.key(cell.name);
     meter = code == null ? CallMeter.NONE : table.host().meter(code.type());
     object.runsIn(this);
+    object.keepsEntriesIn(table.file().entries(), cell.incarnation);
     runtime = new ObjectRuntime(cell.name, cell.incarnation, code == null ? ActorObject.STORED : code.type(),
         ActorTable.NO_OPTIONS, object, this);
     if (cell.idle != null) {
@@ -164,6 +166,14 @@ final class LoadedActor implements ObjectEnvironment {
     table.failureLog().warn(cell.counts.type + " " + kind, sentence, stack);
   }
 
+  /** The error for code that has outlived its operation. Callable from any thread. */
+  IllegalStateException late() {
+    IllegalStateException late = new IllegalStateException("no operation of '" + name() + "' runs that this code "
+        + "belongs to; use the state, messages and reminders before the Future of the operation completes");
+    warn("late", late.getMessage(), Refusal.stackOf(Failures.of(late))); // a callback's error reaches no caller
+    return late;
+  }
+
   // ---------------------------------------------------------------- other objects
 
   /** As {@link ActorTable#requireClassOf}. */
@@ -171,10 +181,14 @@ final class LoadedActor implements ObjectEnvironment {
     return table.requireClassOf(actor, waits);
   }
 
-  /** Completes in the name of the operation that asks, so that its further calls are known as its own. */
   Future<Value> ask(CallData question, OperationContext operation) {
-    Promise<Value> answer = Promise.promise();
-    table.ask(question).onComplete(done -> run(() -> {
+    return inOperation(table.ask(question), operation);
+  }
+
+  /** Completes later, on the loop, in the name of the operation. So its further calls are known as its own. */
+  <T> Future<T> inOperation(Future<T> awaited, OperationContext operation) {
+    Promise<T> answer = Promise.promise();
+    awaited.onComplete(done -> run(() -> {
       Runnable leave = operation.enter();
       try {
         answer.handle(done);
@@ -256,6 +270,7 @@ final class LoadedActor implements ObjectEnvironment {
   public Future<Void> drop() {
     // Until then, the next leader may send them again, so their targets have to remember them.
     runtime.lastKept().onSuccess(durable -> table.relay().forget(cell, object.data().outbox()));
+    EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file().entries());
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();
   }

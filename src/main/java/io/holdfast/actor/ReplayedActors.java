@@ -107,7 +107,8 @@ public final class ReplayedActors {
       withdraw(actor);
       unpacked.add(actor);
     }
-    actor.replay(record);
+    actor.replay(record, file.entries());
+    file.entries().awaitRoom();
     long facts = record instanceof Kept kept ? kept.factNumber()
         : record instanceof StoredRecord.Turn turn ? turn.firstNumber() + turn.facts().size() : 0;
     highestNumber = Math.max(highestNumber, StateNumbers.bound(record.incarnation(), facts));
@@ -123,6 +124,7 @@ public final class ReplayedActors {
       inHeap.remove(incarnation);
       totals.add(actor.name(), actor.summary(), Summary.NOTHING);
       size--;
+      EntryFacts.forget(actor.entries(), incarnation, file.entries());
       if (actor.onDisk != null) {
         file.remove(actor.onDisk);
         restingBytes += REMOVAL_BYTES;
@@ -253,7 +255,7 @@ public final class ReplayedActors {
       }
       Optional<Captured> next = first.hasNext() ? Optional.of(first.next().forget(lives))
           : Optional.ofNullable(page.poll()).map(actor -> StoredActor.withSessions(actor.state(), lives));
-      return Future.succeededFuture(next);
+      return Future.succeededFuture(next.map(actor -> EntryFacts.withEntries(actor, file.entries())));
     };
   }
 
@@ -288,7 +290,7 @@ public final class ReplayedActors {
       Map<String, Long> complete = isLast ? next : next.headMap(after, true);
       complete.forEach((name, incarnation) -> {
         if (names.test(name)) {
-          taker.accept(StoredActor.withSessions(whole(incarnation), lives));
+          taker.accept(EntryFacts.withEntries(StoredActor.withSessions(whole(incarnation), lives), file.entries()));
         }
       });
       complete.clear();

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -19,6 +20,18 @@ public final class StateCalls {
   public static final String READ = "$state";
   /** Takes a {@link StateMend}. */
   public static final String MEND = "$mend";
+  /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */
+  public static final String ENTRIES = "$entries";
+
+  /**
+   * Asks for entries whose keys are within all the bounds that are given.
+   *
+   * @param after the {@code next} of the page before, in either direction
+   * @param ofOperation whether the actor's own operation reads. Its answer waits for all that is not durable anyway
+   */
+  public record EntryRead(String name, Optional<Value> from, Optional<Value> through, Optional<Value> before,
+      Optional<String> prefix, Optional<Value> after, boolean reverse, int limit, boolean ofOperation) {
+  }
 
   /** As the host's {@code actor_state}. */
   public record StateRead(Optional<Long> seen, long waitMs) {

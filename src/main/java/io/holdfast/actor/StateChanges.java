@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.Deleted;
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.SortedStateSet;
@@ -11,16 +12,18 @@ import io.holdfast.model.ChangesTo;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The messages of {@link ChangesTo}. They are plain ones, so hosts of version 0.3 keep and deliver them, too. */
 final class StateChanges {
-  /** The largest state has room in it, beside the names. */
-  static final int MOST_BYTES = StateModel.MOST_BYTES + (16 << 10);
+  /** The largest state has room in it, beside the names and the most changes of entries. */
+  static final int MOST_BYTES = StateModel.MOST_BYTES + EntryEffects.MOST_BYTES + 64 * EntryEffects.MOST_CHANGES;
   private static final String PUT = "put";
 
   private StateChanges() {
@@ -32,9 +35,10 @@ final class StateChanges {
   }
 
   /** @param state null after a deletion */
-  static ObjectCall call(LoadedActor actor, long number, StateSet state) {
+  static ObjectCall call(LoadedActor actor, long number, StateSet state, Collection<EntriesCounted> entries,
+      List<ChangedEntries> changed) {
     return new ObjectCall(queueOf(actor), PUT,
-        Value.list(JavaValues.toValue(new NumberedState(number, state, 0).shown(actor.name()))));
+        Value.list(JavaValues.toValue(new NumberedState(0, number, state, entries, 0).shown(actor.name(), changed))));
   }
 
   /** The call that these facts will cause, without its number; null for none. */
@@ -48,7 +52,8 @@ final class StateChanges {
       after = fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers()
           : fact instanceof Deleted ? null : after;
     }
-    return after == before ? null : call(actor, 0, after);
+    List<ChangedEntries> changed = EntryFacts.changedBy(facts, actor.object().data());
+    return after == before && changed.isEmpty() ? null : call(actor, 0, after, List.of(), changed);
   }
 
   /**

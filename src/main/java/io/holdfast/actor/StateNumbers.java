@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateNumbered;
 import io.holdfast.actor.ActorFact.StateSet;
@@ -7,10 +8,15 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.ActorNames;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads the state of an actor with its number, whether the actor is loaded or packed.
@@ -26,21 +32,33 @@ final class StateNumbers {
   private static final byte[] NUMBERED = beginning("state_numbered");
   private static final byte[] MESSAGE = beginning("message_sent");
 
-  /** @param state null if there is none @param bytes about how large it is */
-  record NumberedState(long number, StateSet state, long bytes) {
-    static final NumberedState NONE = new NumberedState(0, null, 0);
+  /** @param state null if there is none @param bytes about how large that is */
+  record NumberedState(long incarnation, long number, StateSet state, Collection<EntriesCounted> entries, long bytes) {
+    static final NumberedState NONE = new NumberedState(0, 0, null, List.of(), 0);
 
     StoredState shown(String actor) {
+      return shown(actor, List.of());
+    }
+
+    StoredState shown(String actor, List<ChangedEntries> changed) {
       String key = actor.indexOf('%') < 0 ? actor.substring(actor.indexOf('/') + 1) : ActorNames.key(actor);
       return new StoredState(actor, key, number, state == null ? 0 : state.version(),
-          Optional.ofNullable(state).map(StateSet::state));
+          Optional.ofNullable(state).map(StateSet::state),
+          entries.isEmpty() ? Optional.empty() : Optional.of(sizes(entries)),
+          changed.isEmpty() ? Optional.empty() : Optional.of(changed));
     }
   }
 
   private StateNumbers() {
   }
 
-  private static byte[] beginning(String fact) {
+  static Map<String, Long> sizes(Collection<EntriesCounted> entries) {
+    Map<String, Long> sizes = new TreeMap<>();
+    entries.forEach(counted -> sizes.put(counted.name(), counted.size()));
+    return sizes;
+  }
+
+  static byte[] beginning(String fact) {
     return ("[\"" + fact + "\"").getBytes(StandardCharsets.UTF_8);
   }
 
@@ -65,7 +83,9 @@ final class StateNumbers {
     if (actor.runtime.whyEnded() != null) {
       throw actor.runtime.whyEnded();
     }
-    return new NumberedState(number(actor), actor.object().data().state(), actor.object().data().stateBytes());
+    ActorData data = actor.object().data();
+    return new NumberedState(actor.cell.incarnation, number(actor), data.state(), data.entries().values(),
+        data.stateBytes());
   }
 
   /** Decodes only the facts that it needs. @throws HoldfastException if the actor is broken */
@@ -91,11 +111,12 @@ final class StateNumbers {
       return NumberedState.NONE;
     }
     Object fact = ActorObject.STORED.facts().decode(state);
-    return new NumberedState(held != 0 ? held : sum,
-        fact instanceof SortedStateSet sorted ? sorted.forWatchers() : (StateSet) fact, state.length);
+    return new NumberedState(packed.made().incarnation(), held != 0 ? held : sum,
+        fact instanceof SortedStateSet sorted ? sorted.forWatchers() : (StateSet) fact, EntryFacts.countsIn(packed),
+        state.length);
   }
 
-  private static boolean begins(byte[] fact, byte[] beginning) {
+  static boolean begins(byte[] fact, byte[] beginning) {
     return fact.length > beginning.length && Arrays.equals(fact, 0, beginning.length, beginning, 0, beginning.length);
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.StateCalls.EntryRead;
 import io.holdfast.actor.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
@@ -27,15 +28,21 @@ import java.util.function.Supplier;
  */
 final class StateReads {
   static final int MOST_WAITING = 65_536;
+  /** Of entries, for others than the actors themselves. */
+  static final int MOST_PAGES = 256;
+  /** Stands for the actor of those who read entries: no change concerns them, and no actor has this name. */
+  private static final String OF_ENTRIES = "";
 
   /** A read that is not answered yet. */
   private static final class Reader {
     private final Call call;
+    private final String of;
     private Long seen; // the number that it does not want; null if any will do
     private Clock.Timer timer; // null for none
 
-    Reader(Call call, Long seen) {
+    Reader(Call call, String of, Long seen) {
       this.call = call;
+      this.of = of;
       this.seen = seen;
     }
   }
@@ -63,10 +70,7 @@ final class StateReads {
       call.fail(refused);
       return;
     }
-    Reader reader = new Reader(call, asked.waitMs() > 0 ? asked.seen().orElse(null) : null);
-    readers.computeIfAbsent(call.target().name(), first -> new LinkedHashSet<>()).add(reader);
-    count++;
-    call.onCancel(() -> loop.run(() -> end(reader, null, new Cancelled("the read of a state was cancelled"))));
+    Reader reader = admit(call, call.target().name(), asked.waitMs() > 0 ? asked.seen().orElse(null) : null);
     long endMs = Call.deadlineAfter(loop.nowMs(), asked.waitMs());
     if (reader.seen != null && endMs < call.deadlineMs()) {
       reader.timer = loop.after(asked.waitMs(), () -> {
@@ -78,6 +82,35 @@ final class StateReads {
       keepDeadline(reader);
     }
     serve(call.target().name(), List.of(reader));
+  }
+
+  private Reader admit(Call call, String of, Long seen) {
+    Reader reader = new Reader(call, of, seen);
+    readers.computeIfAbsent(of, first -> new LinkedHashSet<>()).add(reader);
+    count++;
+    call.onCancel(() -> loop.run(() -> end(reader, null, new Cancelled("the read of a state was cancelled"))));
+    return reader;
+  }
+
+  void readEntries(Call call) {
+    ActorTable table = shard.table();
+    String name = call.target().name();
+    Reader reader = admit(call, OF_ENTRIES, null);
+    keepDeadline(reader);
+    Future.succeededFuture().compose(now -> {
+      table.requireOpen();
+      EntryRead asked = StateCalls.argument(call, EntryRead.class);
+      ActorCell cell = table.cell(name);
+      if (asked.ofOperation() && cell != null && cell.loaded != null && cell.loaded.object().awaited() != null) {
+        return EntryPages.read(table, name, StateNumbers.read(cell.loaded), asked);
+      } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
+        throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");
+      }
+      // The page may have changes that were made while it was read. The second look waits until they are durable.
+      return find(name).compose(state -> EntryPages.read(table, name, state, asked))
+          .compose(page -> ActorTable.on(shard, () -> find(name)).compose(later -> later)
+              .compose(durable -> shard.confirmRead()).map(page));
+    }).onComplete(done -> loop.run(() -> end(reader, done.result(), done.failed() ? failure(done.cause()) : null)));
   }
 
   private void keepDeadline(Reader reader) {
@@ -101,13 +134,17 @@ final class StateReads {
   }
 
   private void serve(String name, List<Reader> asking) {
+    find(name).compose(state -> shard.confirmRead().map(state))
+        .onComplete(done -> loop.run(() -> answer(name, asking, done)));
+  }
+
+  /** Completes when the present state is durable. */
+  private Future<NumberedState> find(String name) {
     ActorTable table = shard.table();
     ActorCell cell = table.cell(name);
-    Future<NumberedState> found = cell != null ? look(cell).map(Supplier::get)
+    return cell != null ? look(cell).map(Supplier::get)
         : !shard.isAway(name) ? Future.succeededFuture(NumberedState.NONE)
         : table.file().soon(() -> onDisk(table.file(), name)).recover(e -> Future.failedFuture(table.unreadable(e)));
-    found.compose(state -> shard.confirmRead().map(state))
-        .onComplete(done -> loop.run(() -> answer(name, asking, done)));
   }
 
   /** Blocks. */
@@ -154,11 +191,11 @@ final class StateReads {
   }
 
   private void end(Reader reader, Value result, HoldfastException failure) {
-    Set<Reader> ofActor = readers.get(reader.call.target().name());
+    Set<Reader> ofActor = readers.get(reader.of);
     if (ofActor == null || !ofActor.remove(reader)) {
       return;
     } else if (ofActor.isEmpty()) {
-      readers.remove(reader.call.target().name());
+      readers.remove(reader.of);
     }
     count--;
     if (reader.timer != null) {

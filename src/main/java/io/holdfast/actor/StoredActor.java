@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorData.Summary;
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -12,6 +13,7 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,6 +80,10 @@ public final class StoredActor {
     return summary;
   }
 
+  Collection<EntriesCounted> entries() {
+    return object != null ? object.data().entries().values() : EntryFacts.countsIn(packed);
+  }
+
   /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
   void withOutbox(Consumer<ActorData> taker) {
     if (hasMessages) {
@@ -92,11 +98,12 @@ public final class StoredActor {
   }
 
   /** Applies its next record. It has a runtime from now on, unless it is broken. */
-  void replay(StoredRecord record) {
+  void replay(StoredRecord record, EntryStore entries) {
     if (whyBroken != null) {
       return;
     } else if (runtime == null) {
       object = new ActorObject();
+      object.keepsEntriesIn(entries, made.incarnation());
       runtime = new ObjectVerticle(made.object(), made.incarnation(), ActorObject.STORED, ActorTable.NO_OPTIONS, object,
           true, NO_HOST).runtime();
       if (packed != null) {

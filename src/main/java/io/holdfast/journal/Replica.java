@@ -76,6 +76,17 @@ public interface Replica {
     Stream<?> make();
   }
 
+  /** Stands for more consecutive facts than the heap may take. */
+  interface StreamedFacts {
+    /** Blocks. */
+    void giveTo(FactSink sink) throws IOException;
+  }
+
+  /** Takes encoded facts. */
+  interface FactSink {
+    void take(byte[] fact) throws IOException;
+  }
+
   /**
    * An object between two of its turns. It never changes, so another thread can write it.
    *
@@ -93,13 +104,24 @@ public interface Replica {
           : List.of(codec == null ? (byte[]) fact : codec.encode(fact));
     }
 
+    /** Passes on the bytes of all its facts. Blocks for those that are not in the heap. */
+    public void encodeTo(FactSink sink) throws IOException {
+      for (Object fact : facts) {
+        if (fact instanceof StreamedFacts streamed) {
+          streamed.giveTo(sink);
+        } else {
+          for (byte[] encoded : encode(fact)) {
+            sink.take(encoded);
+          }
+        }
+      }
+    }
+
     /** The bytes of all its facts at once, for kits, whose objects are small. */
     public List<byte[]> encodeAll() {
       List<byte[]> all = new ArrayList<>();
       try {
-        for (Object fact : facts) {
-          all.addAll(encode(fact));
-        }
+        encodeTo(all::add);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

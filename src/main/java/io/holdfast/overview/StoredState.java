@@ -1,6 +1,9 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +14,9 @@ import java.util.Optional;
  * @param number higher for each later state of this actor. If a read finds no state, it is 0
  * @param version of the class that has stored the state; 0 if there is none
  * @param state its components; empty if the actor has none
+ * @param entries how many entries it has, by their names; empty if it has none
+ * @param changed only in the queue of {@code ChangesTo}: what has become of its entries since the state before
  */
-public record StoredState(String actor, String key, long number, long version, Optional<DictValue> state) {
+public record StoredState(String actor, String key, long number, long version, Optional<DictValue> state,
+    @AbsentIfEmpty Optional<Map<String, Long>> entries, @AbsentIfEmpty Optional<List<ChangedEntries>> changed) {
 }

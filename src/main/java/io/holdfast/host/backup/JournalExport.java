@@ -208,11 +208,7 @@ public final class JournalExport {
       sink.write(new AnswerLine(new Answer(Sender.OWN_OUTBOX.session(), answer.callId(), answer.result(),
           answer.failure()), null));
     }
-    for (Object fact : object.facts()) {
-      for (byte[] encoded : object.encode(fact)) {
-        sink.write(new FactLine(encoded));
-      }
-    }
+    object.encodeTo(fact -> sink.write(new FactLine(fact)));
   }
 
   private static boolean mayAskFor(Progress session, long call) {

@@ -170,14 +170,12 @@ final class SnapshotRun {
     if (hasRoom()) {
       out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
     }
-    for (Object fact : object.facts()) {
-      for (byte[] encoded : object.encode(fact)) {
-        counted += encoded.length + AROUND_FACT;
-        if (hasRoom()) {
-          out.fact(encoded);
-        }
+    object.encodeTo(fact -> {
+      counted += fact.length + AROUND_FACT;
+      if (hasRoom()) {
+        out.fact(fact);
       }
-    }
+    });
   }
 
   /** The free space is measured too rarely for a file that grows this fast. Without room, the file goes at once. */

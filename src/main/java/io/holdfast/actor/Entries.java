@@ -1,0 +1,96 @@
+package io.holdfast.actor;
+
+import io.holdfast.model.StateVersion;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+
+/**
+ * A sorted map that belongs to one {@link Actor}, for data that is too large for its state. It lives on disk, and an
+ * operation writes only the entries that it changes.
+ *
+ * <pre>{@code
+ * private final Entries<Integer, String> seats = entries("seats", Integer.class, String.class);
+ *
+ * public Future<Void> reserve(String order, int seat) {
+ *   return seats.get(seat).compose(holder -> holder != null ? Future.failedFuture("sold")
+ *       : Future.succeededFuture(seats.put(seat, order))).mapEmpty();
+ * }
+ * }</pre>
+ *
+ * <p>Changes are stored with the state when the operation has succeeded, or not at all. An operation reads its own
+ * changes. A change inside a value that it has read or put counts as {@link #put} does. Its {@code Future} must wait
+ * for all its reads.
+ *
+ * <p>Numbers sort by their values, and text by its code points. A key has at most 1,024 bytes as UTF-8, and a value
+ * 1 MiB as JSON. One operation changes at most 100,000 entries, or 8 MiB. Beyond that, it is {@code TooLarge}.
+ *
+ * @param <K> the keys: {@code String}, {@code Long} or {@code Integer}
+ * @param <V> the values: a type in {@code docs/java-values.md}
+ */
+public final class Entries<K, V> extends EntryRange<K, V> {
+  Entries(Actor<?> owner, String name) {
+    super(owner, name, KeyRange.ALL);
+  }
+
+  /**
+   * Converts the values that an earlier {@link StateVersion} of the class has stored, each time that one is read.
+   * Without this, they are read as they are. Call it where you declare the entries.
+   *
+   * @param upgrade gets that version, and the value as {@code docs/java-values.md} gives it for {@code Object}; a
+   *     record is a {@code Map}
+   */
+  public Entries<K, V> upgradeWith(BiFunction<Long, Object, ? extends V> upgrade) {
+    owner.requireConstructing("upgradeWith()");
+    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), upgrade));
+    return this;
+  }
+
+  /** Gives null if there is no such entry. */
+  @SuppressWarnings("unchecked") // it is of the class that the form has
+  public Future<V> get(K key) {
+    return (Future<V>) owner.entryEffects().get(form(), key);
+  }
+
+  /** The entries that there are of these keys, in the order given. */
+  public Future<Map<K, V>> getAll(Collection<? extends K> keys) {
+    List<K> asked = List.copyOf(keys);
+    return Future.join(asked.stream().map(this::get).toList()).map(values -> {
+      Map<K, V> found = new LinkedHashMap<>();
+      for (int i = 0; i < asked.size(); i++) {
+        if (values.resultAt(i) != null) {
+          found.put(asked.get(i), values.resultAt(i));
+        }
+      }
+      return found;
+    });
+  }
+
+  /** How many entries there are. They are not counted one by one. */
+  public Future<Long> size() {
+    return owner.entryEffects().size(form());
+  }
+
+  /** Adds the entry, or replaces its value. */
+  public Entries<K, V> put(K key, V value) {
+    Objects.requireNonNull(value, () -> "a value of the entries '" + name + "' is null; to remove one, call remove()");
+    owner.entryEffects().write(form(), key, value);
+    return this;
+  }
+
+  /** Removes the entry, if there is one. */
+  public Entries<K, V> remove(K key) {
+    owner.entryEffects().write(form(), key, null);
+    return this;
+  }
+
+  /** Removes all entries. That takes no longer for a million than for one. */
+  public Entries<K, V> clear() {
+    owner.entryEffects().clear(name);
+    return this;
+  }
+}

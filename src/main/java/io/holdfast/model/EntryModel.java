@@ -1,0 +1,88 @@
+package io.holdfast.model;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.value.Value;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jetbrains.annotations.ApiStatus;
+
+/** How the values of an actor's entries are stored and read back, by the rules for a state. Immutable. */
+@ApiStatus.Internal
+public final class EntryModel {
+  private static final ClassValue<EntryModel> OF_CLASS = new ClassValue<>() {
+    @Override
+    protected EntryModel computeValue(Class<?> type) {
+      return new EntryModel(type);
+    }
+  };
+  private static final Set<Class<?>> IMMUTABLE = Set.of(String.class, Boolean.class, Character.class, Byte.class,
+      Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
+      UUID.class, URI.class);
+  private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+
+  private final Class<?> type;
+  private final Conversion conversion;
+  private final boolean isImmutable;
+
+  private EntryModel(Class<?> type) {
+    this.type = type;
+    try {
+      conversion = new Conversions(Conversions.TypeUse.ANY).of(TYPES.constructType(type));
+    } catch (StackOverflowError e) {
+      throw new IllegalArgumentException(type.getName() + " contains itself; declare the nested component as "
+          + "io.holdfast.value.Value", e);
+    }
+    isImmutable = isImmutable(TYPES.constructType(type), new HashSet<>());
+  }
+
+  /** @throws IllegalArgumentException if no object of the class has a value */
+  public static EntryModel of(Class<?> type) {
+    return OF_CLASS.get(type);
+  }
+
+  private static boolean isImmutable(JavaType type, Set<JavaType> seen) {
+    Class<?> raw = type.getRawClass();
+    if (raw.isPrimitive() || raw.isEnum() || IMMUTABLE.contains(raw) || raw.getPackageName().equals("java.time")
+        && !raw.isArray() || Value.class.isAssignableFrom(raw) || !seen.add(type)) {
+      return true;
+    } else if (raw == Optional.class) {
+      return isImmutable(type.containedTypeOrUnknown(0), seen);
+    }
+    return raw.isRecord() ? Arrays.stream(raw.getRecordComponents()).allMatch(component ->
+        isImmutable(TYPES.resolveMemberType(component.getGenericType(), type.getBindings()), seen))
+        : raw.isInterface() && raw.isSealed() && Arrays.stream(raw.getPermittedSubclasses())
+            .allMatch(kind -> isImmutable(TYPES.constructType(kind), seen));
+  }
+
+  /** Whether nobody can change an object of this class in place. */
+  public boolean isImmutable() {
+    return isImmutable;
+  }
+
+  /** Throws what the conversion or the user's class throws. */
+  public Value toValue(Object object) {
+    return conversion.toValue(object);
+  }
+
+  /** @throws IllegalStateException unless reading the value gives the object again */
+  public void requireComesBack(Object object, Value value) {
+    CopyCheck.between(object, conversion.toJava(value)).losses().stream().findFirst().ifPresent(loss -> {
+      throw new IllegalStateException(loss.what());
+    });
+  }
+
+  /** Throws as {@link #toValue}, and if the class lacks a component that the value has. */
+  public Object toJava(Value stored) {
+    UnknownComponents.first(stored, type).ifPresent(name -> {
+      throw new IllegalStateException(type.getSimpleName() + " does not have the component " + name);
+    });
+    return conversion.toJava(stored);
+  }
+}
