@@ -312,7 +312,8 @@ public final class StateModel {
   public Written requireStorable(Written state) {
     if (state.json.length > MOST_BYTES) {
       throw new TooLarge("the state of " + type.getName() + " has " + state.json.length + " bytes as JSON, and the "
-          + "limit is " + MOST_BYTES + "; keep less in one object, or use a dict or list for large data");
+          + "limit is " + MOST_BYTES + "; keep less in one object, and large data in "
+          + (isOfActor ? "Entries" : "a dict or list"));
     }
     requireComesBack(state, Set.of());
     return state;

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.Journal;
-import io.holdfast.journal.Replica;
-import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -25,24 +21,20 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypedProxies;
-import io.holdfast.object.ManualLoop;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -135,72 +127,6 @@ class MessageCrashTest {
         setState(new State(sender, number));
       }
       send(ObjectCall.of("trace", "took", "sender/" + sender + " target/" + key(), number));
-      return Future.succeededFuture();
-    }
-  }
-
-  /** One life of a host. Its journal keeps records when the test says so. */
-  private static final class Life implements Journal {
-    private final ManualLoop loop = new ManualLoop();
-    private final Queue<Runnable> unkept = new ArrayDeque<>();
-    private final List<StoredRecord> log;
-    private final AtomicLong numbers;
-    private final KitHost host = new KitHost(() -> this.table, this);
-    private ActorTable table;
-    private String refusal;
-    private int protocol = ActorFact.PROTOCOL_OF_FAILURES;
-
-    Life(List<StoredRecord> log, AtomicLong numbers) {
-      this.log = log;
-      this.numbers = numbers;
-    }
-
-    @Override
-    public Future<Void> append(JournalRecord record, ReplyContext context) {
-      StoredRecord stored = record instanceof TurnRecord turn ? new StoredRecord.Turn(turn.incarnation(),
-          turn.firstNumber(), turn.facts().stream().map(turn.codec()::encode).toList(), turn.sessions(), turn.answers())
-          : (StoredRecord) record;
-      Promise<Void> kept = Promise.promise();
-      unkept.add(() -> {
-        log.add(stored);
-        loop.run(kept::complete);
-      });
-      return kept.future();
-    }
-
-    void keep(int records) {
-      for (int i = 0; i < records && !unkept.isEmpty(); i++) {
-        unkept.remove().run();
-      }
-    }
-
-    @Override
-    public long newNumber() {
-      return numbers.incrementAndGet();
-    }
-
-    @Override
-    public int protocol() {
-      return protocol;
-    }
-
-    @Override
-    public String refusal(boolean shrinks) {
-      return refusal;
-    }
-
-    @Override
-    public boolean durable() {
-      return true;
-    }
-
-    @Override
-    public Future<Void> start(Replica replica) {
-      return Future.succeededFuture();
-    }
-
-    @Override
-    public Future<Void> close() {
       return Future.succeededFuture();
     }
   }
