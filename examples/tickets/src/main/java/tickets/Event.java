@@ -7,15 +7,20 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/** A concert with its seats. */
+/** A concert with 50,000 seats. */
 @SharedType("event")
 public interface Event {
+  int BLOCK = 1_000;
+
   /** Returns the price. Fails if one of the seats is taken. */
   Future<BigDecimal> reserve(String order, List<Integer> seats);
 
-  Future<Void> release(String order);
+  Future<Void> release(String order, List<Integer> seats);
 
-  /** The order that has each seat. */
   @Operation(reads = true)
-  Future<Map<Integer, String>> taken();
+  Future<Long> sold();
+
+  /** The order that has each seat, of the {@link #BLOCK} seats from this one on. */
+  @Operation(reads = true)
+  Future<Map<Integer, String>> block(int first);
 }

@@ -26,7 +26,7 @@ public class Fans {
         }
         long confirmed = mails.stream().filter(mail -> mail.endsWith("CONFIRMED")).count();
         System.out.println(confirmed + " orders are confirmed, and " + (ORDERS - confirmed) + " are cancelled");
-        System.out.println(objects.actor(Event.class, "jazz").taken().await().size() + " seats are sold");
+        System.out.println(objects.actor(Event.class, "jazz").sold().await() + " seats are sold");
       }
       objects.close().await();
     } finally {

@@ -42,7 +42,7 @@ public class OrderActor extends Actor<OrderActor.State> implements Order {
 
   @Override
   public Future<Void> cancel(HoldfastException error) {
-    send(Event.class, state().event(), e -> e.release(key()));
+    send(Event.class, state().event(), e -> e.release(key(), state().seats()));
     if (state().status() == Status.PAYING) { // an attempt that has failed may yet have charged
       task(Payments.class, p -> p.refund(key())).timeout(Duration.ofSeconds(4)).attempts(100);
     }

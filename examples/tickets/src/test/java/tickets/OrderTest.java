@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OrderTest {
@@ -38,7 +39,7 @@ class OrderTest {
   }
 
   private Map<Integer, String> taken() {
-    return kit.actor(Event.class, "jazz").taken().result();
+    return kit.actor(Event.class, "jazz").block(0).result();
   }
 
   @Test
@@ -60,6 +61,17 @@ class OrderTest {
     assertEquals("seat 2 is taken", state().note());
     assertEquals(List.of(), calls);
     assertEquals(Map.of(2, "7"), taken());
+  }
+
+  @Test
+  void anEventSellsAllItsSeatsAndNoMore() {
+    Event jazz = kit.actor(Event.class, "jazz");
+    for (int first = 0; first < 50_000; first += Event.BLOCK) {
+      jazz.reserve("block", IntStream.range(first, first + Event.BLOCK).boxed().toList());
+    }
+    kit.restart().actor().place("jazz", List.of(50_000));
+    assertEquals("there is no seat 50000", state().note());
+    assertEquals(50_000, jazz.sold().result());
   }
 
   @Test

@@ -104,7 +104,13 @@ class ActorsPageTest {
     }
     assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(3).allMatch(example.toString()::contains);
     TicketsExample.compile(classes);
-    assertTestsPass(4, "tickets.OrderTest");
+    assertTestsPass(5, "tickets.OrderTest");
+  }
+
+  @Test
+  void theGuideToEntriesShowsTheRoomThatHostsAreTestedWith() throws Exception {
+    assertThat(ShopExample.blocks("docs/entries.md")).singleElement()
+        .matches(Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"))::contains);
   }
 
   private void assertTestsPass(int count, String... names) throws Exception {

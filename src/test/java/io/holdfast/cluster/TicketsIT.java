@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TicketsIT {
   private static final int EVENTS = 6;
   private static final int SEATS = 150;
+  private static final int BLOCK = 1_000;
+  private static final int ALL_SEATS = 50_000;
   private static final int ORDERS_OF_ROUND = 100;
 
   @SharedType("order")
@@ -51,7 +54,11 @@ class TicketsIT {
 
   @SharedType("event")
   interface Event {
-    Future<Map<Integer, String>> taken();
+    Future<Object> reserve(String order, List<Integer> seats);
+
+    Future<Long> sold();
+
+    Future<Map<Integer, String>> block(int first);
   }
 
   private record Wish(String event, List<Integer> seats) {
@@ -93,6 +100,10 @@ class TicketsIT {
       cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dtickets.bank=" + url));
       cluster.startAll();
       objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+      for (int first = BLOCK; first < ALL_SEATS; first += BLOCK) { // of one event, only the first block is left
+        Calls.await(objects.actor(Event.class, "e0").reserve("club", IntStream.range(first, first + BLOCK).boxed()
+            .toList()), "a block of seats");
+      }
       for (HostProcess host : cluster.hosts()) { // each leads some partitions
         List<Future<Void>> placed = placeOrders();
         Calls.await(placed.get(ORDERS_OF_ROUND / 2), "half of the orders");
@@ -148,7 +159,9 @@ class TicketsIT {
       Map<Integer, String> sold = new HashMap<>();
       confirmed.stream().filter(key -> wishes.get(key).event.equals(event)).forEach(key -> wishes.get(key).seats
           .forEach(seat -> assertThat(sold.put(seat, key)).as("another buyer of seat %d", seat).isNull()));
-      assertThat(Calls.await(objects.actor(Event.class, event).taken(), "the seats")).isEqualTo(sold);
+      assertThat(Calls.await(objects.actor(Event.class, event).block(0), "the seats")).isEqualTo(sold);
+      assertThat(Calls.await(objects.actor(Event.class, event).sold(), "their count"))
+          .isEqualTo(sold.size() + (number == 0 ? ALL_SEATS - BLOCK : 0));
     }
   }
 }

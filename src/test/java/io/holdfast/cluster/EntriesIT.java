@@ -1,0 +1,153 @@
+package io.holdfast.cluster;
+
+import static io.holdfast.cluster.Calls.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.Room.Post;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts from the launcher hold one actor that is more than twice as large as their heap. */
+@ReleaseTest
+@ExtendWith(HostLogs.class)
+class EntriesIT {
+  private static final int POST_BYTES = 4_000;
+  private static final int POSTS = 70_000;
+  /** With the optimizing compiler, which pays for so many bytes. */
+  private static final String JAVA = "-XX:+UseSerialGC -Xmx128m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final List<String> ROOMS = List.of("--classpath",
+      Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", RoomActor.class.getName());
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final List<HostProcess> hosts = new ArrayList<>();
+  private long posted;
+
+  @AfterEach
+  void end() throws Exception {
+    hosts.forEach(HostProcess::close);
+    hosts.forEach(HostProcess::awaitEnd);
+    await(vertx.close(), "the end of the clients");
+  }
+
+  private static Post postOf(long number) {
+    return new Post("author " + number, Character.toString('a' + (int) (number % 26)).repeat(POST_BYTES));
+  }
+
+  private static Room room(SharedObjects client) {
+    return client.within(client.actor(Room.class, "lobby"), Duration.ofMinutes(3));
+  }
+
+  private void post(SharedObjects client, int count) throws Exception {
+    Room room = room(client);
+    long first = posted;
+    NumberedJobs.call(count, 64, each -> room.post(postOf(first + each)));
+    posted += count;
+  }
+
+  private void readAll(SharedObjects client) throws Exception {
+    assertThat(await(client.describe("room/lobby"), "its description").get("entries"))
+        .isEqualTo(DictValue.of("posts", posted));
+    for (long next = posted; next > 0;) {
+      List<Post> page = await(room(client).before(next, 250), "a page");
+      assertThat(page).isNotEmpty();
+      for (Post post : page) {
+        assertThat(post).isEqualTo(postOf(--next));
+      }
+    }
+  }
+
+  private HostProcess single(String name) throws IOException {
+    Path settings = Files.writeString(directory.resolve("settings.json"),
+        "{\"quotas\": [{\"names\": \"room/small\", \"bytes\": 5000}]}");
+    List<String> arguments = new ArrayList<>(ROOMS);
+    arguments.addAll(List.of("--bridge", "127.0.0.1:0", "--python", "off", "--config", settings.toString()));
+    hosts.add(new HostProcess(directory.resolve(name), arguments).byLauncher(JAVA));
+    return hosts.get(hosts.size() - 1);
+  }
+
+  private SharedObjects start(HostProcess host) throws Exception {
+    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), HostProcess.KEY),
+        "a connection");
+  }
+
+  private void journal(String command, HostProcess host) throws Exception {
+    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", JAVA),
+        List.of(HostProcess.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
+      assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
+      HoldfastProcess.Ended ended = tool.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+    }
+  }
+
+  @Test
+  void aRoomOutlivesAKillAnExportAndAnImportAndCountsForItsQuota() throws Exception {
+    HostProcess host = single("first");
+    SharedObjects client = start(host);
+    post(client, POSTS);
+    await(client.actor(Room.class, "small").post(postOf(0)), "a post");
+    await(client.actor(Room.class, "small").post(postOf(1)), "the post that uses up the quota");
+    await(client.close(), "the end of the session");
+    host.kill();
+
+    client = start(host);
+    readAll(client);
+    Room small = client.actor(Room.class, "small");
+    assertThatThrownBy(small.post(postOf(2))::await).isInstanceOf(TooLarge.class).hasMessageContaining("quota");
+    await(small.close(), "a deletion");
+    assertThat(await(small.post(postOf(0)), "a post")).isZero();
+    post(client, 1_000);
+    await(client.close(), "the end of the session");
+    host.stop();
+
+    HostProcess copy = single("copy");
+    journal("export", host);
+    journal("import", copy);
+    readAll(start(copy));
+    assertThat(host.log() + copy.log()).doesNotContain("OutOfMemory");
+  }
+
+  @Test
+  @StartsCluster
+  void aRoomOutlivesItsLeaderAndGoesToANewVoter() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      String[] arguments = Stream.concat(Stream.of("--expect", "3"), ROOMS.stream()).toArray(String[]::new);
+      cluster.add(3, arguments).forEach(place -> hosts.add(place.host().byLauncher(JAVA)));
+      cluster.startAll();
+      HostProcess first = cluster.owner();
+      SharedObjects client = cluster.connect(vertx, cluster.others().toArray(HostProcess[]::new));
+      post(client, POSTS);
+      first.kill();
+      post(client, 1_000);
+
+      ClusterOfHosts.Place added = cluster.add(1, arguments).get(0);
+      hosts.add(added.host().byLauncher(JAVA));
+      added.host().start().awaitReady(); // the log was shortened, so it gets a snapshot
+      await(client.host().clusterMove(Optional.of(added.cluster())), "a move");
+      post(client, 1_000);
+      readAll(client);
+      assertThat(added.host().log()).contains("this host owns the objects");
+      assertThat(cluster.logs()).doesNotContain("OutOfMemory");
+    }
+  }
+}
