@@ -163,8 +163,13 @@ final class Effects {
 
   /** After {@link #facts}: counts a message that the host will add to them. @param change null for none */
   void reserveFor(ObjectCall change) {
-    if (change != null) {
-      messages.add(new Outgoing(message(change, false, StateChanges.MOST_BYTES)));
+    try {
+      if (change != null) {
+        messages.add(new Outgoing(message(change, false, StateChanges.MOST_BYTES)));
+      }
+    } catch (TooLarge e) {
+      throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
+          + "had no effect; change fewer entries at once");
     }
   }
 

@@ -2,11 +2,12 @@ package io.holdfast.actor;
 
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiFunction;
 
 /**
@@ -53,17 +54,18 @@ public final class Entries<K, V> extends EntryRange<K, V> {
   /** Gives null if there is no such entry. */
   @SuppressWarnings("unchecked") // it is of the class that the form has
   public Future<V> get(K key) {
-    return (Future<V>) owner.entryEffects().get(form(), key);
+    return owner.entryEffects().get(form(), Collections.singletonList(key)).map(values -> (V) values.get(0));
   }
 
-  /** The entries that there are of these keys, in the order given. */
+  /** The entries that there are of these keys, in the order given. It has the limits of {@link #ascending}. */
+  @SuppressWarnings("unchecked") // as above
   public Future<Map<K, V>> getAll(Collection<? extends K> keys) {
-    List<K> asked = List.copyOf(keys);
-    return Future.join(asked.stream().map(this::get).toList()).map(values -> {
+    List<K> asked = new ArrayList<>(keys);
+    return owner.entryEffects().get(form(), asked).map(values -> {
       Map<K, V> found = new LinkedHashMap<>();
       for (int i = 0; i < asked.size(); i++) {
-        if (values.resultAt(i) != null) {
-          found.put(asked.get(i), values.resultAt(i));
+        if (values.get(i) != null) {
+          found.put(asked.get(i), (V) values.get(i));
         }
       }
       return found;
@@ -75,16 +77,15 @@ public final class Entries<K, V> extends EntryRange<K, V> {
     return owner.entryEffects().size(form());
   }
 
-  /** Adds the entry, or replaces its value. */
+  /** Adds the entry, or replaces its value. If that is refused, the operation fails, whatever it catches. */
   public Entries<K, V> put(K key, V value) {
-    Objects.requireNonNull(value, () -> "a value of the entries '" + name + "' is null; to remove one, call remove()");
-    owner.entryEffects().write(form(), key, value);
+    owner.entryEffects().put(form(), key, value);
     return this;
   }
 
   /** Removes the entry, if there is one. */
   public Entries<K, V> remove(K key) {
-    owner.entryEffects().write(form(), key, null);
+    owner.entryEffects().remove(form(), key);
     return this;
   }
 

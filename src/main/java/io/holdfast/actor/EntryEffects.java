@@ -17,8 +17,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -34,12 +37,13 @@ import java.util.regex.Pattern;
 final class EntryEffects {
   static final int MOST_NAMES = 100;
   static final int MOST_CHANGES = 100_000;
-  /** Of the changes of one operation, and of one range. */
+  /** Of the changes of one operation, and of one read. */
   static final int MOST_BYTES = 8 << 20;
   static final int LONGEST_RANGE = 10_000;
   /** Of values that an operation has read, and could change in place. */
   static final int MOST_WATCHED_BYTES = 16 << 20;
   private static final int AROUND_WATCHED = 32;
+  private static final Object REMOVAL = new Object();
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{Nd}_-]{1,100}");
 
   private final LoadedActor home;
@@ -50,6 +54,7 @@ final class EntryEffects {
   private final Map<String, EntryDraft> drafts = new TreeMap<>(); // this and the rest: guarded by this
   private boolean isDeleted;
   private boolean isSettled;
+  private RuntimeException refusal; // of a change. Vert.x swallows what a handler of onSuccess throws
   private int unanswered; // reads
   private int remembered; // keys that were read
   private long watchedBytes;
@@ -114,13 +119,22 @@ final class EntryEffects {
     write(draft, EntryBytes.key(key), value);
   }
 
-  /** @param value null to remove the entry */
-  synchronized void write(EntryForm form, Object key, Object value) {
-    EntryDraft draft = draft(form);
-    byte[] bytes = form.key(key);
-    Slot slot = write(draft, bytes, value == null ? null : convert(draft, bytes, value, true));
-    slot.given = value;
-    slot.read = null;
+  synchronized void put(EntryForm form, Object key, Object value) {
+    EntryDraft draft = draft(form.name());
+    try {
+      byte[] bytes = form.key(key);
+      Slot slot = write(draft(form), bytes, value == REMOVAL ? null : convert(draft, bytes,
+          Objects.requireNonNull(value, () -> entry(draft, bytes) + " is null; to remove it, call remove()"), true));
+      slot.given = value == REMOVAL ? null : value;
+      slot.read = null;
+    } catch (RuntimeException e) {
+      refusal = refusal == null ? e : refusal;
+      throw e;
+    }
+  }
+
+  void remove(EntryForm form, Object key) {
+    put(form, key, REMOVAL);
   }
 
   private Slot write(EntryDraft draft, byte[] key, Value value) {
@@ -166,26 +180,44 @@ final class EntryEffects {
 
   // ---------------------------------------------------------------- reads
 
-  /** Gives null if there is no such entry. */
-  synchronized Future<Object> get(EntryForm form, Object key) {
+  /** Gives the value of each key, or null. */
+  synchronized Future<List<Object>> get(EntryForm form, List<?> keys) {
     EntryDraft draft = draft(form);
-    byte[] bytes = form.key(key);
-    Slot slot = draft.used(bytes);
-    Object given = slot == null ? null : slot.given;
-    if (given != null || draft.stored == null || slot != null && slot.isRemoved()) {
-      return later(Future.succeededFuture(), known -> given);
+    requireFew(keys.size());
+    Object[] values = new Object[keys.size()];
+    Map<Integer, byte[]> unseen = new LinkedHashMap<>(); // by their places
+    for (int i = 0; i < values.length; i++) {
+      byte[] key = form.key(keys.get(i));
+      Slot slot = draft.used(key);
+      values[i] = slot == null ? null : slot.given;
+      if (values[i] == null && draft.stored != null && (slot == null || !slot.isRemoved())) {
+        unseen.put(i, key);
+      }
     }
-    return later(store.find(space(draft), List.of(bytes), (same, stored) -> stored),
-        found -> take(draft, bytes, found.get(0)));
+    long[] bytes = {0};
+    return later(store.find(space(draft), List.copyOf(unseen.values()),
+        (key, stored) -> (bytes[0] += EntryBytes.weigh(key, stored)) > MOST_BYTES ? null : stored), found -> {
+          if (bytes[0] > MOST_BYTES) {
+            throw new TooLarge("one read gives at most " + MOST_BYTES + " bytes, and these entries in '" + draft.name
+                + "' have " + bytes[0] + "; ask for fewer");
+          }
+          Iterator<byte[]> stored = found.iterator();
+          unseen.forEach((place, key) -> values[place] = take(draft, key, stored.next()));
+          return Arrays.asList(values);
+        });
+  }
+
+  private static void requireFew(int entries) {
+    String why = "one read gives 0 to " + LONGEST_RANGE + " entries; read more page by page";
+    if (entries < 0 || entries > LONGEST_RANGE) {
+      throw entries < 0 ? new BadArguments(why) : new TooLarge(why);
+    }
   }
 
   synchronized Future<List<Map.Entry<Object, Object>>> range(EntryForm form, KeyRange range, boolean descending,
       int limit) {
     EntryDraft draft = draft(form);
-    if (limit < 0 || limit > LONGEST_RANGE) {
-      String why = "a range has 0 to " + LONGEST_RANGE + " entries, not " + limit + "; read more page by page";
-      throw limit < 0 ? new BadArguments(why) : new TooLarge(why);
-    }
+    requireFew(limit);
     Asked asked = new Asked(range, descending, limit, MOST_BYTES);
     List<Map.Entry<byte[], byte[]>> own = draft.changesIn(asked);
     Map<byte[], Object> put = new IdentityHashMap<>();
@@ -193,7 +225,7 @@ final class EntryEffects {
     return later(draft.stored == null ? Future.succeededFuture(EntryScan.read(asked, List.of(own.iterator())))
         : store.scan(space(draft), asked, own), found -> {
           if (found.bytes() > MOST_BYTES) {
-            throw new TooLarge("a range has at most " + MOST_BYTES + " bytes, and only the first "
+            throw new TooLarge("one read gives at most " + MOST_BYTES + " bytes, and only the first "
                 + (found.entries().size() - 1) + " of these entries in '" + draft.name + "' fit; ask for fewer");
           }
           return found.entries().stream().map(entry -> Map.entry(keyOf(draft, entry.getKey()),
@@ -284,7 +316,9 @@ final class EntryEffects {
   /** The user's code has succeeded. Completes, on any thread, when {@link #facts} knows all that it needs. */
   synchronized Future<?> settle() {
     isSettled = true;
-    if (unanswered > 0) {
+    if (refusal != null) {
+      throw refusal;
+    } else if (unanswered > 0) {
       throw new Failed("TypeError", "an operation of '" + home.name() + "' has ended before its read of entries, so it "
           + "had no effect; return the Future that compose() or map() makes of the read");
     }

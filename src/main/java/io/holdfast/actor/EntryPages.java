@@ -36,8 +36,7 @@ final class EntryPages {
     if (asked.limit() < 1 || asked.limit() > LONGEST) {
       throw new BadArguments("a page has 1 to " + LONGEST + " entries, not " + asked.limit());
     }
-    EntriesCounted counted = state.entries().stream().filter(one -> one.name().equals(asked.name())).findAny()
-        .orElse(null);
+    EntriesCounted counted = countOf(asked, state);
     Future<Found> found = counted == null ? Future.succeededFuture(Found.NOTHING)
         : table.file().entries().scan(new Space(state.incarnation(), counted.space()),
             new Asked(range(asked, key -> key(key, actor, counted, asked.ofOperation())), asked.reverse(),
@@ -45,6 +44,18 @@ final class EntryPages {
     return found.recover(e -> Future.failedFuture(e instanceof HoldfastException ? e : table.unreadable(e)))
         .map(page -> JavaValues.toValue(new EntryPage(page.entries().stream().map(EntryBytes::shown).toList(),
             page.hasMore() ? Optional.of(EntryBytes.keyOf(page.lastKey())) : Optional.empty())));
+  }
+
+  /** Null if the actor has no such entries. */
+  private static EntriesCounted countOf(EntryRead asked, NumberedState state) {
+    return state.entries().stream().filter(one -> one.name().equals(asked.name())).findAny().orElse(null);
+  }
+
+  /** Then a page that was read in between may lack some. */
+  static boolean wereCleared(EntryRead asked, NumberedState before, NumberedState after) {
+    EntriesCounted were = countOf(asked, before);
+    EntriesCounted are = countOf(asked, after);
+    return were != null && (are == null || are.space() != were.space());
   }
 
   private static KeyRange range(EntryRead asked, Function<Value, byte[]> keys) {

@@ -25,11 +25,12 @@ final class Instances {
       return Arrays.stream(fields).allMatch(Field::trySetAccessible) ? fields : null;
     }
   };
-  /** The fields in which objects of a class may have an actor. */
+  /** The fields in which objects of a class may have an actor, or its entries. */
   private static final ClassValue<Field[]> FOR_ACTORS = new ClassValue<>() {
     @Override
     protected Field[] computeValue(Class<?> type) {
       return fieldsOf(type).filter(field -> (Actor.class.isAssignableFrom(field.getType())
+          || EntryRange.class.isAssignableFrom(field.getType())
           || field.getType().isAnnotationPresent(SharedType.class)) && field.trySetAccessible()).toArray(Field[]::new);
     }
   };
@@ -102,7 +103,7 @@ final class Instances {
   private static boolean refersToActor(Object held) throws IllegalAccessException {
     if (held != null) {
       for (Field field : FOR_ACTORS.get(held.getClass())) {
-        if (field.get(held) instanceof Actor<?>) {
+        if (field.get(held) instanceof Actor<?> || field.get(held) instanceof EntryRange<?, ?>) {
           return true;
         }
       }

@@ -30,6 +30,7 @@ final class StateReads {
   static final int MOST_WAITING = 65_536;
   /** Of entries, for others than the actors themselves. */
   static final int MOST_PAGES = 256;
+  private static final int PAGE_TRIES = 5;
   /** Stands for the actor of those who read entries: no change concerns them, and no actor has this name. */
   private static final String OF_ENTRIES = "";
 
@@ -106,11 +107,17 @@ final class StateReads {
       } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
         throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");
       }
-      // The page may have changes that were made while it was read. The second look waits until they are durable.
-      return find(name).compose(state -> EntryPages.read(table, name, state, asked))
-          .compose(page -> ActorTable.on(shard, () -> find(name)).compose(later -> later)
-              .compose(durable -> shard.confirmRead()).map(page));
+      return page(name, asked, PAGE_TRIES).compose(page -> shard.confirmRead().map(page));
     }).onComplete(done -> loop.run(() -> end(reader, done.result(), done.failed() ? failure(done.cause()) : null)));
+  }
+
+  /** The page may have changes that were made while it was read. The second look waits until they are durable. */
+  private Future<Value> page(String name, EntryRead asked, int tries) {
+    Supplier<Future<NumberedState>> look = () -> ActorTable.on(shard, () -> find(name)).compose(state -> state);
+    return look.get().compose(before -> EntryPages.read(shard.table(), name, before, asked).compose(page ->
+        look.get().compose(after -> !EntryPages.wereCleared(asked, before, after) ? Future.succeededFuture(page)
+            : tries > 1 ? page(name, asked, tries - 1)
+            : Future.failedFuture(new Unavailable("the entries are cleared faster than they are read; try again")))));
   }
 
   private void keepDeadline(Reader reader) {

@@ -73,9 +73,15 @@ public final class EntryModel {
 
   /** @throws IllegalStateException unless reading the value gives the object again */
   public void requireComesBack(Object object, Value value) {
-    CopyCheck.between(object, conversion.toJava(value)).losses().stream().findFirst().ifPresent(loss -> {
+    Object copy = conversion.toJava(value);
+    CopyCheck.between(object, copy).losses().stream().findFirst().ifPresent(loss -> {
       throw new IllegalStateException(loss.what());
     });
+    SortedParts sorted = isImmutable ? SortedParts.NONE : SortedParts.toValue(conversion, object).sorted();
+    if (!sorted.equals(SortedParts.NONE) && !sorted.equals(SortedParts.toValue(conversion, copy).sorted())) {
+      throw new IllegalStateException("a sorted map or set in it would come back unsorted, unless it is declared as "
+          + "SortedMap or SortedSet");
+    }
   }
 
   /** Throws as {@link #toValue}, and if the class lacks a component that the value has. */

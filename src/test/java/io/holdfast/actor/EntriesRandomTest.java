@@ -18,6 +18,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -211,12 +212,16 @@ class EntriesRandomTest {
     }
   }
 
+  private static EntryRead pageAfter(Optional<Value> key, boolean reverse) {
+    return new EntryRead("numbered", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), key,
+        reverse, 7, false);
+  }
+
   private Map<Long, String> inPages(int actor) {
     Map<Long, String> all = new HashMap<>();
     Optional<Value> after = Optional.empty();
     do {
-      EntryPage page = JavaValues.toJava(await(call(actor, StateCalls.ENTRIES, new EntryRead("numbered",
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), after, actor == 1, 7, false)))
+      EntryPage page = JavaValues.toJava(await(call(actor, StateCalls.ENTRIES, pageAfter(after, actor == 1)))
           .result(), EntryPage.class);
       page.entries().forEach(entry -> assertThat(all.put(((IntValue) entry.key()).value(),
           ((StringValue) entry.value()).value())).isNull());
@@ -324,6 +329,18 @@ class EntriesRandomTest {
     pass(2_000);
     assertThat(await(put(1, 0, 10)).succeeded()).isTrue();
     assertThat(entriesInFile()).isEqualTo(19);
+  }
+
+  @Test
+  void aPageIsReadAgainIfItsEntriesAreClearedMeanwhile() {
+    begin(slow.in(directory));
+    await(put(0, 0, 3));
+    slow.finish();
+    Future<Value> page = call(0, StateCalls.ENTRIES, pageAfter(Optional.empty(), false));
+    run(0, shelf -> Future.succeededFuture(shelf.numbered.clear().put(7L, "v")).mapEmpty());
+    life.table.file().flush();
+    assertThat(JavaValues.toJava(await(page).result(), EntryPage.class).entries()).extracting(StoredEntry::key)
+        .containsExactly(Value.of(7));
   }
 
   @Test

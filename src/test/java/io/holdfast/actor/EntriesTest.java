@@ -24,6 +24,7 @@ import io.holdfast.overview.StoredState;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -150,6 +152,30 @@ class EntriesTest {
   }
 
   @Test
+  void aRefusalFailsTheOperationAlthoughVertxSwallowsIt() {
+    assertThat(run(shelf -> shelf.numbered.put(1L, "half").get(1L).onSuccess(one -> shelf.numbered.put(2L, null)))
+        .cause()).hasMessageContaining("call remove()");
+    assertThat(numbered()).isEmpty();
+  }
+
+  @Test
+  void aHelperThatIsMadeOnFirstUseWorksInEachOperation() {
+    record Helper(Entries<Long, String> entries) {
+    }
+
+    kit.restart(Actors.of(Shelf.class, () -> new Shelf(steps) {
+      private transient Helper helper;
+
+      @Override
+      public Future<Object> run(String step) {
+        helper = helper == null ? new Helper(numbered) : helper;
+        return helper.entries().put(Long.valueOf(step), step).size().map(size -> size);
+      }
+    }));
+    assertThat(Stream.of("1", "2", "3").map(step -> kit.actor().run(step).result())).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
   void codeOfAnEarlierOperationCannotChangeTheEntriesOfTheNext() {
     List<Runnable> late = new ArrayList<>();
     done(shelf -> late.add(() -> shelf.numbered.put(1L, "late")));
@@ -177,14 +203,16 @@ class EntriesTest {
     LongStream.range(0, 9).forEach(key -> done(shelf -> shelf.numbered.put(key, large)));
     assertThat(run(shelf -> shelf.numbered.ascending(9)).cause()).isInstanceOf(TooLarge.class)
         .hasMessageContaining("only the first 7");
+    assertThat(run(shelf -> shelf.numbered.getAll(LongStream.range(0, 9).boxed().toList())).cause())
+        .isInstanceOf(TooLarge.class).hasMessageContaining("ask for fewer");
   }
 
   @Test
   void onlyAnOperationThatReadsMayGoThroughAnyNumberOfValuesThatItCouldChange() {
     String large = "x".repeat(1_000_000);
     IntStream.range(0, 17).forEach(key -> done(shelf -> shelf.posts.put("" + key, post(large))));
-    String all = step(shelf -> shelf.posts.getAll(IntStream.range(0, 17).mapToObj(String::valueOf).toList())
-        .map(Map::size));
+    String all = step(shelf -> Future.all(IntStream.range(0, 17).mapToObj(key -> shelf.posts.get("" + key)).toList())
+        .map(CompositeFuture::size));
     assertThat(kit.actor().run(all).cause()).isInstanceOf(TooLarge.class).hasMessageContaining("reads = true");
     assertThat(kit.actor().look(all).result()).isEqualTo(17L);
   }
@@ -195,6 +223,7 @@ class EntriesTest {
         "cannot be kept", shelf -> shelf.any.put(1, new Thread()),
         "the entry 2 in 'any' of 'script/one'", shelf -> shelf.any.put(2, post("comes back as a map")),
         "without a name", shelf -> shelf.any.put(3, new RefValue("~a1", "list", 1)),
+        "come back unsorted", shelf -> shelf.any.put(4, new TreeMap<>(Map.of("a", "b"))),
         "surrogate", shelf -> shelf.posts.remove("\uD83D"),
         "call remove()", shelf -> shelf.numbered.put(1L, null),
         "are numbers", shelf -> shelf.numbered.startingWith("1"),

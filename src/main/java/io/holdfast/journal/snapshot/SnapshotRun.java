@@ -9,6 +9,7 @@ import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -208,11 +209,14 @@ final class SnapshotRun {
     while (true) {
       Map<Long, StoredObject> stored = new LinkedHashMap<>();
       broken.forEach(made -> stored.put(made.incarnation(), new StoredObject(made)));
+      long[] bytes = {0};
       try {
         long last = JournalWalk.replay(disk.files(), from.getIndex(), entry -> { }, record -> {
           StoredObject object = stored.get(record.incarnation());
           if (object != null) {
             object.add(record);
+            requireFew(bytes[0] += record instanceof KeptFacts kept ? lengthOf(kept.facts())
+                : record instanceof StoredRecord.Turn turn ? lengthOf(turn.facts()) : 0);
           }
         }, read -> { });
         if (last >= from.getIndex()) {
@@ -222,6 +226,18 @@ final class SnapshotRun {
       } catch (NoSuchFileException closedMeanwhile) {
         log.debug("reading the log again, because a segment has a new name", closedMeanwhile);
       }
+    }
+  }
+
+  private static long lengthOf(List<byte[]> facts) {
+    return facts.stream().mapToLong(fact -> fact.length).sum();
+  }
+
+  /** A long queue, or an actor with entries, may be larger than the heap. */
+  private void requireFew(long bytesOfBroken) {
+    if (bytesOfBroken > Runtime.getRuntime().maxMemory() / 2) {
+      throw new IllegalStateException("the records of broken objects, such as '" + broken.get(0).object() + "', do not "
+          + "fit into the heap; restart this host, or drop them");
     }
   }
 
