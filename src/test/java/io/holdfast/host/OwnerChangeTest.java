@@ -92,6 +92,12 @@ class OwnerChangeTest {
     assertThat(before.has("stored")).isFalse();
   }
 
+  /** As every entrance does it: no client has a session with a lease before that is durable. */
+  private static Future<Session> openSession(Host host) {
+    Session session = host.sessions().open(60_000, Future::succeededFuture);
+    return session.kept().map(session);
+  }
+
   private static TestCall numbered(Session session, long number, String object, String operation, Object... arguments) {
     return new TestCall(object, operation, new Caller(session.id(), "", number, number), Call.NO_DEADLINE, arguments);
   }
@@ -131,7 +137,7 @@ class OwnerChangeTest {
    * may go to the former one and fail with Unknown.
    */
   private static long storedAtPresentOwner(Host from) {
-    Session session = from.sessions().open(60_000, Future::succeededFuture);
+    Session session = await(openSession(from), "a session");
     return ((IntValue) await(made(from, numbered(session, 1, "stored", "get")).answer(), "the counter")).value();
   }
 
@@ -164,7 +170,7 @@ class OwnerChangeTest {
   /** Makes one numbered call after another. Fails when one of them does. */
   private static Future<Void> client(Host host, AtomicInteger added, AtomicBoolean enough) {
     Promise<Void> end = Promise.promise();
-    add(host, host.sessions().open(60_000, Future::succeededFuture), 1, added, enough, end);
+    openSession(host).onSuccess(session -> add(host, session, 1, added, enough, end)).onFailure(end::fail);
     return end.future();
   }
 
@@ -187,7 +193,7 @@ class OwnerChangeTest {
     Future<?> made = bystander.create("Till", "till", DictValue.of());
     worker.make("1", "ring");
     await(made, "the object");
-    Session session = bystander.sessions().open(60_000, Future::succeededFuture);
+    Session session = await(openSession(bystander), "a session");
     for (long round = 1; round <= 3; round++) { // so a former owner gets them back
       TestCall running = made(bystander, numbered(session, 2 * round, "till", "ring", "under way"));
       long task = worker.takeCall().id();
@@ -222,7 +228,7 @@ class OwnerChangeTest {
     Host leaving = owner();
     Silent silent = new Silent();
     long incarnation = await(leaving.deployPlain("silent", silent), "deploy").incarnation();
-    Session session = bystander.sessions().open(60_000, Future::succeededFuture);
+    Session session = await(openSession(bystander), "a session");
     TestCall numbered = made(bystander, numbered(session, 1, "silent", "run"));
     until("the call runs", () -> silent.calls.get() == 1);
     AtomicBoolean enough = new AtomicBoolean();
