@@ -377,6 +377,8 @@
             <!-- hundreds of Python programs share their compiled modules, outside the sources -->
             <PYTHONPYCACHEPREFIX>${project.build.directory}/pycache</PYTHONPYCACHEPREFIX>
           </environmentVariables>
+          <!-- with this, that directory would stay empty, and each program would compile even the standard library -->
+          <excludedEnvironmentVariables>PYTHONDONTWRITEBYTECODE</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <holdfast.jar>${run.jar}</holdfast.jar>
           </systemPropertyVariables>
