@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -52,8 +53,18 @@ class PythonConnectionIT {
   }
 
   @Test
+  void messagesGoBothWaysWithTheNewestAndTheOldestPython() throws Exception {
+    List<Interpreter> all = List.copyOf(PythonScript.installed());
+    messagesGoBothWays(all.size() < 2 ? all : List.of(all.get(0), all.get(all.size() - 1)));
+  }
+
+  @ReleaseTest
+  @Test
   void messagesGoBothWaysWithEveryPython() throws Exception {
-    Collection<Interpreter> pythons = PythonScript.installed();
+    messagesGoBothWays(PythonScript.installed());
+  }
+
+  private void messagesGoBothWays(Collection<Interpreter> pythons) throws Exception {
     assumeTrue(!pythons.isEmpty(), "no Python is installed");
     Vertx vertx = Vertx.vertx();
     try {

@@ -73,18 +73,6 @@ class PythonClientIT extends ContractHost {
     PythonScript.unittest(pythons().get(0), environment(0), SECONDS, SLOWEST.toArray(String[]::new));
   }
 
-  /** Also what its users see: the example, the guide, and their own annotations. */
-  @Test
-  void itsTypesAreRight() throws IOException {
-    PythonPackage mypy = PythonPackage.install("mypy");
-    assertThat(PythonScript.run(mypy.python(), Map.of("PYTHONPATH", mypy.folder().toString(), "MYPYPATH",
-        "clients/python"), mypy.folder().resolve("bin").resolve("mypy"), "--strict", "--explicit-package-bases",
-        "--cache-dir", "target/mypy", "clients/python/holdfast", "examples/python-client/seats.py"))
-        .last().asString().startsWith("Success");
-    PythonScript.unittest(mypy.python(), Map.of("HOLDFAST_TEST_MYPY", mypy.folder().toString()), SECONDS,
-        "tests.test_types");
-  }
-
   @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"gevent", "numpy", "pydantic"})

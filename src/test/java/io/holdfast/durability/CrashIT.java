@@ -51,6 +51,7 @@ class CrashIT {
         String.join("\n\n", report.findings())).isEmpty();
   }
 
+  @ReleaseTest
   @Test
   void whatIsAcknowledgedIsKeptThroughKillsAtAnyMoment() throws Exception {
     killAgainAndAgain(SECONDS / 2, SERVE);

@@ -28,6 +28,11 @@ public final class HostJvm {
   private HostJvm() {
   }
 
+  /** Makes the archive ahead of the tests, so that the first ones have it too. Needs {@code -Dholdfast.jar}. */
+  public static void main(String[] arguments) {
+    System.out.println(hasArchive() ? "made" : "this Java makes none, so hosts start more slowly");
+  }
+
   /** The command {@code holdfast}, without its arguments. @param options more of them for the JVM */
   public static List<String> command(String... options) {
     List<String> command = java(options);

@@ -112,8 +112,19 @@ class ConformanceIT {
 
   @TestFactory
   List<DynamicTest> everyNativeTestPasses() throws Exception {
+    return nativeTests(List.of(newest()));
+  }
+
+  @ReleaseTest
+  @TestFactory
+  List<DynamicTest> soItDoesWithOlderPythons() throws Exception {
+    List<Python> pythons = TestExtent.isFull() ? Pythons.all() : ends(Pythons.all());
+    return nativeTests(pythons.subList(0, pythons.size() - 1));
+  }
+
+  private static List<DynamicTest> nativeTests(List<Python> pythons) throws Exception {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Python python : TestExtent.isFull() ? Pythons.all() : ends(Pythons.all())) {
+    for (Python python : pythons) {
       for (String startMethod : startMethods(python)) {
         tests.add(DynamicTest.dynamicTest(python + ", " + startMethod, () -> assertConforms(python, startMethod)));
       }
