@@ -12,6 +12,9 @@ public interface PoolHost {
   /** Runs a call if its operation only reads. */
   Future<Value> read(CallData question);
 
+  /** Has an actor read its entries, wherever it runs. */
+  Future<Value> readEntries(CallData read);
+
   /** Makes types of actors known to all hosts. @param types their classes, by their names */
   Future<Void> publish(DictValue types);
 }

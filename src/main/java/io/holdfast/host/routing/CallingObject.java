@@ -7,6 +7,7 @@ import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
@@ -90,6 +91,13 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   @Override
   public Future<Value> read(CallData question) {
     return router.read(question);
+  }
+
+  @Override
+  public Future<Value> readEntries(CallData read) {
+    PromisedCall call = new PromisedCall(read);
+    router.call(call);
+    return call.answer();
   }
 
   @Override
