@@ -803,14 +803,15 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
-      object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean } | null
-      }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean;
-      version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op:
-      string; args: any })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: {
-      function: string; args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number;
-      longest_pause_ms: number } | null; then: { op: string; args: any; slot: any } | null; or_else: { op: string; args:
-      any; slot: any } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null } | null; messages: ({
-      object: string; op: string; args: any })[]; lacks: string | null }>;
+      object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean } | null;
+      entries?: object | null; entries_token?: Integer | null }, args?: readonly V[], named?: object, waits?: boolean):
+      Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string;
+      at_ms: number; every_ms: number | null; op: string; args: any })[]; cancelled: string[]; to_actors: boolean[];
+      plans?: ({ message: number | null; task: { function: string; args: any; name: string | null; timeout_ms: number;
+      attempts: number; first_pause_ms: number; longest_pause_ms: number } | null; then: { op: string; args: any; slot:
+      any } | null; or_else: { op: string; args: any; slot: any } | null; dropped: boolean })[] | null;
+      cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[]
+      | null } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -818,6 +819,13 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   actorAsks(worker: string, task: Integer, question: { object: string; op: string; args: unknown }): Promise<{
       result: any; code: string; type: string; message: string; attributes?: any | null }>;
+
+  /**
+   * Reads a page of the entries of the actor whose method this session has taken. Returns the page or the error. A
+   * user needs only the permission for take. Fails with Cancelled if nobody waits for the method.
+   */
+  actorEntries(worker: string, task: Integer, range: object): Promise<{ result: any; code: string; type: string;
+      message: string; attributes?: any | null }>;
 
   /**
    * Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
@@ -911,16 +919,18 @@ export interface SharedPool<V = any> extends SharedObject {
       plans?: readonly ({ message: Integer | null; task: { function: string; args: unknown; name: string | null;
       timeout_ms: Integer; attempts: Integer; first_pause_ms: Integer; longest_pause_ms: Integer } | null; then: { op:
       string; args: unknown; slot: unknown } | null; or_else: { op: string; args: unknown; slot: unknown } | null;
-      dropped: boolean })[] | null; cancelled_tasks?: readonly string[] | null } | null })[], most?: Integer, wait?:
-      number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named:
-      any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any;
-      attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named:
-      any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[];
-      named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string; key: string;
-      method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean | null;
-      time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean | null;
-      task?: { id: string; number: number; wants_result: boolean } | null }; args: V[]; named: any } | { type:
-      'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      dropped: boolean })[] | null; cancelled_tasks?: readonly string[] | null; entries?: readonly ({ name: string;
+      cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null } | null })[],
+      most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function:
+      string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code:
+      V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid:
+      string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number; object: string;
+      method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type:
+      string; key: string; method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?:
+      boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?:
+      boolean | null; task?: { id: string; number: number; wants_result: boolean } | null; entries?: any | null;
+      entries_token?: number | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type:
+      'cancel_task'; id: number })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
@@ -1693,7 +1703,8 @@ export interface Host {
    * latest state then. Waits for no operation, and needs no class. A user needs the permission to watch the actor.
    */
   actorState(actor: string, seen?: Integer | null, wait?: number | null): Promise<{ actor: string; key: string;
-      number: number; version: number; state: any | null }>;
+      number: number; version: number; state: any | null; entries?: any | null; changed?: ({ name: string; cleared:
+      boolean; put: ({ key: any; version: number; value: any })[]; removed: any[] })[] | null }>;
 
   /**
    * Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. Returns at most
@@ -1702,7 +1713,9 @@ export interface Host {
    * that as 'after'. A user gets only the actors that they may watch.
    */
   actorStates(prefix: string, where?: readonly unknown[], after?: string, limit?: Integer): Promise<{ states: ({
-      actor: string; key: string; number: number; version: number; state: any | null })[]; next: string | null }>;
+      actor: string; key: string; number: number; version: number; state: any | null; entries?: any | null; changed?: ({
+      name: string; cleared: boolean; put: ({ key: any; version: number; value: any })[]; removed: any[] })[] | null
+      })[]; next: string | null }>;
 
   /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.

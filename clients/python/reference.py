@@ -24,7 +24,8 @@ TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every 
 CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
-    "Actors": [holdfast.Actor, holdfast.Message, holdfast.ActorState, holdfast.TaskAttempt, holdfast.ActorKit],
+    "Actors": [holdfast.Actor, holdfast.Entries, holdfast.Message, holdfast.ActorState, holdfast.TaskAttempt,
+               holdfast.ActorKit],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job],

@@ -239,6 +239,7 @@ exports.TYPES = {
   pool: {
     act: 'turn args named waits',
     actor_asks: 'worker task question',
+    actor_entries: 'worker task range',
     actor_sends: 'worker task messages',
     actor_worker: 'type key wait',
     attach: 'worker name functions classes code',

@@ -1359,6 +1359,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method."""
         return self._call("actor_asks", worker, task, question)
 
+    def actor_entries(self, worker: str, task: int, range: Dict[Any, Any]) -> Answer[Dict[str, Any]]:
+        """Reads a page of the entries of the actor whose method this session has taken. Returns the page or the error.
+        A user needs only the permission for take. Fails with Cancelled if nobody waits for the method."""
+        return self._call("actor_entries", worker, task, range)
+
     def actor_sends(self, worker: str, task: int, messages: List[ObjectCall]) -> Answer[None]:
         """Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
         the permission for each of them. Fails with Cancelled if nobody waits for the method."""

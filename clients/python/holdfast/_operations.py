@@ -14,37 +14,38 @@ TIME_OPTIONS = ["patience", "per", "timeout"]
 PARAMETERS = frozenset("""
 acknowledge.id acknowledge.name acknowledge.number acknowledge_many.ids acquire.permits acquire.wait acquire_read.wait
 acquire_write.wait act.args act.named act.turn act.waits actor_asks.question actor_asks.task actor_asks.worker
-actor_sends.messages actor_sends.task actor_sends.worker actor_worker.key actor_worker.type actor_worker.wait add.amount
-add.member add_if_absent.member after.call after.delay_ms after.name after.time_limit_ms append.item at.arguments
-at.call at.name at.operation at.path at.time_limit_ms at.time_ms attach.classes attach.code attach.functions attach.name
-attach.worker await.condition await.wait batch.calls call.args call.function call.named call.tries cancel.call
-cancel_job.key_or_id change_options.options combine.operator combine.other combine_in_place.operator
-combine_in_place.other combine_over.operator combine_over.other compare.operator compare.other compare_and_set.expected
-compare_and_set.index compare_and_set.item compare_and_set.key compare_and_set.name compare_and_set.value concat.other
-contains.item contains.key contains.member contains.name count.item count_down.n cron.call cron.expression cron.missed
-cron.name cron.time_limit_ms cron.zone dead_letters.from dead_letters.most delayed_jobs.after delayed_jobs.most
-delete.index delete.key delete.name delete_slice.start delete_slice.step delete_slice.stop difference.others
-difference_update.others discard.member drain.most every.call every.every_ms every.missed every.name every.time_limit_ms
-expire.key expire.ttl_ms expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.from
-facts.most facts.wait fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys
-fromkeys.value fromlist.items fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value
-get_at.path get_item.key get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start
-get_slice.step get_slice.stop increment.by increment.index increment.initial increment.key increment.name index.item
-index.start index.stop insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method
-invoke.named invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most
-join.wait lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait
-lease_read.lease_ms lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait
-lost.worker make.args make.named make.typeid merge.other merge_over.other next.most next.name next.wait
-offer_actor.described offer_actor.type offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key
-pop_or.default_value pop_or.key publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value
-put.wait put_back.call put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group
-put_job.if_taken put_job.item put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries
-put_many.items put_many.ttl_ms put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms
-put_many_unique.keys put_many_unique.wait put_nowait.item put_unique.delay_ms put_unique.item put_unique.keep_key_ms
-put_unique.key put_unique.wait range.most range.offset range_after.key range_after.most range_before.keys_only
-range_before.most range_before.offset read.from read.most read.wait release.delay_ms release.id release.permits
-release_untried.ids remove.item remove.member remove.name remove_if.expected remove_if.key remove_if_present.member
-remove_many.keys renew.lease_ms repeat.times repeat_in_place.times replace.key replace.value requeue_dead_letter.id
+actor_entries.range actor_entries.task actor_entries.worker actor_sends.messages actor_sends.task actor_sends.worker
+actor_worker.key actor_worker.type actor_worker.wait add.amount add.member add_if_absent.member after.call
+after.delay_ms after.name after.time_limit_ms append.item at.arguments at.call at.name at.operation at.path
+at.time_limit_ms at.time_ms attach.classes attach.code attach.functions attach.name attach.worker await.condition
+await.wait batch.calls call.args call.function call.named call.tries cancel.call cancel_job.key_or_id
+change_options.options combine.operator combine.other combine_in_place.operator combine_in_place.other
+combine_over.operator combine_over.other compare.operator compare.other compare_and_set.expected compare_and_set.index
+compare_and_set.item compare_and_set.key compare_and_set.name compare_and_set.value concat.other contains.item
+contains.key contains.member contains.name count.item count_down.n cron.call cron.expression cron.missed cron.name
+cron.time_limit_ms cron.zone dead_letters.from dead_letters.most delayed_jobs.after delayed_jobs.most delete.index
+delete.key delete.name delete_slice.start delete_slice.step delete_slice.stop difference.others difference_update.others
+discard.member drain.most every.call every.every_ms every.missed every.name every.time_limit_ms expire.key expire.ttl_ms
+expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.from facts.most facts.wait
+fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys fromkeys.value fromlist.items
+fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value get_at.path get_item.key
+get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start get_slice.step get_slice.stop
+increment.by increment.index increment.initial increment.key increment.name index.item index.start index.stop
+insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method invoke.named
+invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most join.wait
+lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait lease_read.lease_ms
+lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait lost.worker make.args
+make.named make.typeid merge.other merge_over.other next.most next.name next.wait offer_actor.described offer_actor.type
+offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key pop_or.default_value pop_or.key
+publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value put.wait put_back.call
+put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group put_job.if_taken put_job.item
+put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries put_many.items put_many.ttl_ms
+put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms put_many_unique.keys
+put_many_unique.wait put_nowait.item put_unique.delay_ms put_unique.item put_unique.keep_key_ms put_unique.key
+put_unique.wait range.most range.offset range_after.key range_after.most range_before.keys_only range_before.most
+range_before.offset read.from read.most read.wait release.delay_ms release.id release.permits release_untried.ids
+remove.item remove.member remove.name remove_if.expected remove_if.key remove_if_present.member remove_many.keys
+renew.lease_ms repeat.times repeat_in_place.times replace.key replace.value requeue_dead_letter.id
 requeue_dead_letters.most resume.name run.args run.code run.named run.tries run_now.key_or_id set.index set.item set.key
 set.name set.value set_aside_one.error set_aside_one.id set_aside_one.position set_many.attributes set_range.items
 set_range.start set_slice.items set_slice.start set_slice.step set_slice.stop setdefault.default_value setdefault.key
@@ -1314,6 +1315,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Calls an operation that only reads, for the method of an actor that this session has taken. Returns its
         result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method."""
         return self._call("actor_asks", worker, task, question)
+
+    def actor_entries(self, worker: str, task: int, range: Dict[Any, Any]) -> Dict[str, Any]:
+        """Reads a page of the entries of the actor whose method this session has taken. Returns the page or the error.
+        A user needs only the permission for take. Fails with Cancelled if nobody waits for the method."""
+        return self._call("actor_entries", worker, task, range)
 
     def actor_sends(self, worker: str, task: int, messages: List[ObjectCall]) -> None:
         """Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs

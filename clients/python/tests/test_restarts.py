@@ -15,6 +15,8 @@ import holdfast
 from holdfast import aio, private
 
 from .host import FULL, starts_hosts
+from .seeds import SEED
+from .shelves import Shelf, compare, do
 
 CLIENTS = 32
 KILLS = 20 if FULL == "long" else 2
@@ -156,3 +158,87 @@ class RestartsTest(unittest.TestCase):
             self.host.kill()
             self.assertEqual("session_ended", told.get(timeout=30))
             self.assertEqual(("session_ended", "session_ended"), (held.lost, other.lost))
+
+
+@starts_hosts
+class EntriesOnDiskTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls) -> None:
+        directory = tempfile.mkdtemp()
+        cls.addClassCleanup(shutil.rmtree, directory, True)
+        settings = os.path.join(directory, "settings.json")
+        with open(settings, "w") as file:
+            json.dump({"journal": {"spillBytes": 1}}, file)
+        cls.host = Served(os.path.join(directory, "data"), "--config", settings, "--declare", "shelf-changes=queue")
+        cls.addClassCleanup(cls.host.kill)
+        with open(os.path.join(directory, "data", "authkey"), "rb") as file:
+            cls.m = holdfast.Manager(cls.host.at, file.read().strip(), lease=120, patience=120)
+        cls.addClassCleanup(cls.m.shutdown)
+        cls.m.run_actors(Shelf)
+
+    def setUp(self) -> None:
+        self.shelf = self.m.actor(Shelf, self._testMethodName)
+
+    def restart(self) -> None:
+        self.host.kill()
+        self.host.start()
+
+    def test_they_behave_as_dicts_and_as_in_the_kit_through_kills(self) -> None:
+        kit = holdfast.ActorKit(Shelf, self._testMethodName)
+        compare(self, kit.actor, SEED, 200, lambda: None, 1)
+        compare(self, self.shelf, SEED, 200, self.restart, 2)
+        changes = self.m.named("shelf-changes").Queue()
+        for sent in kit.sent:
+            while (change := changes.get(timeout=START_S))["key"] != self._testMethodName:
+                pass
+            self.assertEqual(dict(sent.args[0], number=0), dict(change, number=0))
+
+    def test_a_kill_between_two_reads_repeats_the_method(self) -> None:
+        attempts = []
+
+        def step(shelf: Shelf) -> int:
+            attempts.append(shelf.other[1])
+            if len(attempts) == 1:
+                self.restart()
+            try:
+                shelf.other[2] += 1
+            except Exception:
+                shelf.other[2] = -1
+            return shelf.other[2]
+
+        do(self.shelf.run, lambda shelf: shelf.other.update({1: 10, 2: 20}))
+        self.assertEqual((21, [10, 10]), (do(self.shelf.run, step), attempts))
+
+    def test_the_host_takes_the_most_that_the_kit_does(self) -> None:
+        tagged = {"$é": (b"12", {1: 2 ** 60}, {"\n"}, float("inf"), 0.5, None)}
+        around = len('[{"$$é":{"$tuple":[{"$bytes":"MTI="},{"$dict":[[1,{"$int":"1152921504606846976"}]]},'
+                     '{"$set":["\\n"]},{"$float":"inf"},0.5,null]}},""]'.encode())
+        largest = [tagged, "x" * (2 ** 20 - around)]
+        do(self.shelf.run, lambda shelf: shelf.other.update({-1: largest}))
+        self.assertEqual(largest, do(self.shelf.run, lambda shelf: shelf.other[-1]))
+        self.assertRaisesRegex(holdfast.TooLarge, "1048577 bytes", do, self.shelf.run,
+                               lambda shelf: shelf.other.update({-1: [tagged, largest[1] + "x"]}))
+        do(self.shelf.run, lambda shelf: shelf.other.update({key: "%078d" % key for key in range(100_000)}))
+        self.assertEqual(100_001, do(self.shelf.look, lambda shelf: sum(1 for _ in shelf.other)))
+
+    def test_a_worker_reaches_no_other_entries_and_an_earlier_one_deletes_none(self) -> None:
+        pool, worker = self.m.find("workers"), "a worker that the test plays"
+        pool.attach(worker, "played")
+        pool.offer_actor("played", worker, {"doc": "", "methods": {"run": {"doc": "", "reads": False}}})
+        effects = {"deleted": False, "version": 1, "state": {}, "reminders": [], "cancelled": [], "to_actors": []}
+        with ThreadPoolExecutor(1) as thread:
+            call = thread.submit(self.m.actor("played", 1).run)
+            task, = pool.take(worker)
+            put = [{"name": "a", "cleared": False, "put": [[1, 2]], "removed": []}]
+            call = thread.submit(self.m.actor("played", 1).run)
+            task, = pool.take(worker, [{"id": task["id"], "effects": dict(effects, entries=put)}])
+            wanted = {"name": "a", "limit": 1, "reverse": False}
+            self.assertEqual([{"key": 1, "version": 1, "value": 2}],
+                             pool.actor_entries(worker, task["id"], wanted)["result"]["entries"])
+            self.assertRaises(holdfast.Cancelled, pool.actor_entries, worker, task["id"] + 1, wanted)
+            pool.take(worker, [{"id": task["id"], "effects": dict(effects, deleted=True, state=None)}], 0, 0)
+            self.assertRaisesRegex(holdfast.Unavailable, "does not know the entries 'a'", call.result)
+            thread.submit(pool.act, task["turn"])  # whose operation is over
+            task, = pool.take(worker)
+            self.assertIn("has ended", pool.actor_entries(worker, task["id"], wanted)["message"])
+            pool.take(worker, [{"id": task["id"]}], 0, 0)

@@ -49,6 +49,12 @@ text: str = m.actor(Cart, "42").add(2)  # type: ignore[assignment]
 
 class Order(holdfast.Actor, type="order", changes_to="order-changes"):
     total: int = 0
+    lines: holdfast.Entries[int, str]
+
+    def last(self) -> List[str]:
+        self.lines["one"] = "tea"  # type: ignore[index]
+        print(self.lines.keys() & {1}, list(reversed(self.lines.values())), dict(self.lines))
+        return [line for _, line in self.lines.items(reverse=True, limit=1)]
 
 
 for key, order in m.states(Order, where=[("total", ">=", 100)]):

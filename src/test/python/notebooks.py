@@ -12,6 +12,11 @@ class Torn(Exception):
 
 class Notebook(holdfast.Actor, type="notebook"):
     lines: "list[Any]" = []
+    index: "holdfast.Entries[str, list[Any]]"
+
+    def note(self, word: str, place: Any) -> Any:
+        self.index.setdefault(word, []).append(place)
+        return dict(self.index)
 
     def write(self, line: Any) -> int:
         self.lines.append(line)

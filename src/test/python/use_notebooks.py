@@ -103,6 +103,11 @@ class WithAWorker(unittest.TestCase):
         self.assertEqual(0, self.book.describe()["outbox"])
         self.assertEqual(["kept"], self.book.read())
 
+    def test_entries_are_read_wherever_their_actor_runs(self) -> None:
+        for book in (m.actor(Notebook, "%s %d" % (self.key, number)) for number in range(8)):
+            book.note("tea", (1, b"2"))
+            self.assertEqual({"tea": [(1, b"2"), 3]}, book.note("tea", 3))
+
     def test_a_method_that_ends_its_workers_fails(self) -> None:
         self.assertRaisesRegex(RuntimeError, "5 workers were lost", self.book.crash)
         self.assertEqual(1, self.book.write("next"))
@@ -179,6 +184,7 @@ class WithChangingWorkers(unittest.TestCase):
             self.assertRaisesRegex(holdfast.Denied, "user 'clerk'", book.tell, "notebook", "secret", "write", 1)
             self.assertRaisesRegex(holdfast.Denied, "user 'clerk'", book.question, "notebook", "secret", "read")
             self.assertRaises(Torn, book.tear)
+            self.assertEqual([{"tea": [1]}, {"tea": [1, 2]}], [book.note("tea", 1), book.note("tea", 2)])
             self.assertEqual([], m.actor(Notebook, "secret").read())
 
         class Safe(holdfast.Actor, type="safe"):

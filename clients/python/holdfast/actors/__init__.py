@@ -17,6 +17,7 @@ from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
 from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
+from .entries import Entries as Entries
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
@@ -209,11 +210,14 @@ class Actor:
         return _EPOCH + timedelta(milliseconds=self._running().now_ms)
 
     def delete(self) -> None:
-        """Removes the state and all reminders. Messages, requests and tasks still run, but no continuation does."""
+        """Removes the state, all entries and all reminders. Messages, requests and tasks still run, but no continuation
+        does."""
         with self._running() as effects:
             effects.deleted, effects.due, effects.reminders = True, {}, {}
             for plan in effects.plans:
                 plan["dropped"] = True
+            if "_holdfast_entries" in vars(self):
+                vars(self)["_holdfast_entries"].delete()
             fill(self, {}, from_state)
             effects.blank = {name: Writer().write(getattr(self, name), hint)
                              for name, hint in attributes(type(self)).items()}

@@ -20,7 +20,8 @@ THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too
 _DICTS = (dict, collections.defaultdict, collections.OrderedDict, collections.Counter)
 _MUTABLE = (*_DICTS, list, set, collections.deque, bytearray)
 _ABSENT = object()
-_OF_ACTOR = ("_type", "_version", "_methods", "_factory", "_holdfast_limit_ms", "_effects", "_abc_impl")
+_OF_ACTOR = ("_type", "_version", "_methods", "_factory", "_holdfast_limit_ms", "_effects", "_abc_impl",
+             "_holdfast_entries")
 
 
 class _Part(NamedTuple):

@@ -1,7 +1,7 @@
 """Tests actors without a host."""
 import copy
 import json
-from collections import Counter, deque
+from collections import Counter, defaultdict, deque
 from dataclasses import is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -20,6 +20,9 @@ from ..values import encoded
 from . import Actor, Effects, Message, Recorder, split
 from . import turns as actor_turns
 from .calls import Method, Mismatch
+from .entries import declared
+from .entry_drafts import EntryEffects
+from .kit_entries import KitEntries
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
 from .states import changed
@@ -57,6 +60,7 @@ class ActorKit(Generic[A]):
         self._now_ms = START_MS
         self._classes: Dict[str, Type[Actor]] = {}
         self._states: Dict[str, Tuple[int, Dict[str, Any]]] = {}
+        self._entries: Dict[str, KitEntries] = defaultdict(KitEntries)
         self._reminders: Dict[str, Dict[str, Dict[str, Any]]] = {}
         self._stubs: Dict[str, Callable[[Message], Any]] = {}
         self._outbox: Deque[Letter] = deque()
@@ -83,23 +87,37 @@ class ActorKit(Generic[A]):
 
     @property
     def state(self) -> A:
-        """A copy of the actor under test, to look at its attributes."""
+        """A copy of the actor under test, to look at its attributes and its entries."""
         made = object.__new__(self._classes[self._type])
         actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))))
+        stored = self._entries[self._name].snapshot()
+        known = {name: each for name, each in stored.described().items() if name in declared(type(made))}
+        actor_turns.give_entries(made, known, stored.page, "kit.state is a copy; use kit.mend()")
         return cast(A, made)
 
     def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":
-        """Mends the state of the actor under test, as `m.mend()` does: the function changes it in place."""
+        """Mends the state of the actor under test, as `m.mend()` does: the function changes it in place. Unlike
+        there, it can change entries, too."""
         if self._name not in self._states:
             raise NoSuchObject("'%s' has no state, and mending makes none; call a method first" % self._name)
         kind, (version, state) = self._classes[self._type], self._states[self._name]
-        if mended := changed(kind, {"actor": self._name, "version": version, "state": state}, change):
+        stored, before = self._entries[self._name], {"actor": self._name, "version": version, "state": state}
+        entries, changes = EntryEffects(declared(kind), stored.described(), stored.page), []
+
+        def with_entries(actor: A) -> object:
+            vars(actor)["_holdfast_entries"] = entries
+            returned = change(actor)
+            changes.extend(entries.end(True))
+            return None if changes else returned
+
+        if (mended := changed(kind, before, with_entries)) or changes:
             try:
-                outcome = actor_turns.mended(kind, mended)
+                outcome = actor_turns.mended(kind, mended or copy.deepcopy(before))
             except TypeError as unfit:
                 raise BadArguments("'%s' was not changed: the mended state does not fit its class. %s"
                                    % (self._name, unfit)) from None
-            effects = outcome.effects or {}
+            effects = dict(outcome.effects or {}, entries=changes)
+            outcome = outcome._replace(effects=effects)
             self._check(self._name, effects, [])
             self._add_change(self._name, effects, outcome.messages)
             self._require_room(self._name, outcome, None)
@@ -373,11 +391,12 @@ class ActorKit(Generic[A]):
         version, state = copy.deepcopy(self._states.get(name, (0, {})))
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
-                "now_ms": self._now_ms, "data_only": True}
+                "now_ms": self._now_ms, "data_only": True, "entries": self._entries[name].described()}
         self._running.append(name)
         began = monotonic()
         try:
-            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True)
+            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True,
+                                      self._entries[name].page)
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None
@@ -411,11 +430,14 @@ class ActorKit(Generic[A]):
         """What a host sends for a class with changes_to."""
         type, _, key = name.partition("/")
         queue, state = self._classes[type]._holdfast_changes_to, effects["state"]
+        of_entries = self._entries[name].changed_by(effects)
+        if state is None and "changed" in of_entries and not effects["deleted"]:
+            state = self._states[name][1]
         if queue is not None and (state is not None or effects["deleted"] and name in self._states):
             self._changes += 1
             messages.append(_Change(queue, "put", [{
                 "actor": name, "key": unquote(key), "number": self._changes,
-                "version": 0 if state is None else effects["version"], "state": copy.deepcopy(state)}]))
+                "version": 0 if state is None else effects["version"], "state": copy.deepcopy(state), **of_entries}]))
             effects["to_actors"].append(False)
 
     def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
@@ -465,6 +487,7 @@ class ActorKit(Generic[A]):
             self._states.pop(name, None)
         if effects["state"] is not None:
             self._states[name] = effects["version"], effects["state"]
+        self._entries[name].commit(effects)
         own = self._reminders.setdefault(name, {})
         for cancelled in effects["cancelled"]:
             del own[cancelled]

@@ -1,6 +1,7 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
 import inspect
 import marshal
+import threading
 import weakref
 from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type
 
@@ -9,6 +10,9 @@ from ..errors import TooLarge
 from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, error_in as error_in, method_of
 from .context import entered
+from .entries import declared
+from .entry_drafts import EntryEffects
+from .entry_pages import Fetch
 from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
 from .outlines import outline, require_fit
 from .tasks import Task
@@ -35,6 +39,7 @@ class Outcome(NamedTuple):
 def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[str, Any]:
     """The class as a host takes it. @raises TypeError: if it has no type, or its defaults cannot be stored"""
     actor_at(kind, "")
+    declared(kind)
     _initial(kind)
     methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()
                if not is_internal(kind, name)}
@@ -68,10 +73,11 @@ def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> M
 
 def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dict[str, Any],
         ask: Callable[[Message], Any], sent: Take, finish: Callable[[Coroutine[Any, Any, Any], Effects], Any],
-        is_test: bool = False) -> Outcome:
+        is_test: bool = False, fetch: Optional[Fetch] = None) -> Outcome:
     """Raises Unfit or Mismatch before the method begins, or what that raises.
 
-    @param finish: runs an async method to its end"""
+    @param finish: runs an async method to its end
+    @param fetch: reads the entries that the turn names"""
     if turn["method"] == MEND:
         return mended(kind, turn)
     name, method = turn["method"], method_of(kind, turn["method"])
@@ -85,6 +91,9 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     effects = actor._effects = Effects(turn, ask, sent)
     given = None if turn["version"] else members_of(actor)
     before = load(actor, turn["version"], turn["state"])
+    stored = turn.get("entries") or {}
+    entries = give_entries(actor, stored, fetch, "%s() is marked reads; remove the mark" % name
+                           if only_reads(kind._methods.get(name)) else None)
     if method is not None:
         args, named = method.received(args, named)
     shared = watch_of(kind)
@@ -98,9 +107,13 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         with entered(kind, name, turn):
             result = getattr(actor, name)(*args, **named)
             if inspect.iscoroutine(result):
-                result = finish(result, effects)
+                result = finish(result if entries is None else _on_loop(result, entries), effects)
+        effects.end()
+        changes = [] if entries is None else entries.end(True)
     finally:
         effects.end()
+        if entries is not None:
+            entries.end(False)
         refusal = shared.end(begun, is_thorough)
         members, values, instance = members_of(actor), _values(actor), weakref.ref(actor)
         del actor
@@ -121,15 +134,38 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
     state = _changed(kind, values, effects.blank if effects.deleted else before)
+    if changes and state is None and (effects.deleted or turn["version"] != kind._version):
+        state = _state(kind, values)  # which says for the entries, too, which class is too old
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     planned = {"plans": effects.plans, "cancelled_tasks": effects.cancelled_tasks} if (
         effects.plans or effects.cancelled_tasks) else {}
-    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or planned):
+    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or planned
+                              or changes):
         return Outcome(result, None, [])
+    of_entries = {"entries": changes} if changes or stored else {}
     return Outcome(result, {"deleted": effects.deleted, "version": kind._version, "state": state,
                             "reminders": list(effects.reminders.values()), "cancelled": cancelled,
-                            "to_actors": [to_actor for _, to_actor in effects.messages], **planned},
+                            "to_actors": [to_actor for _, to_actor in effects.messages], **planned, **of_entries},
                    [message for message, _ in effects.messages])
+
+
+def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any,
+                 refusal: Optional[str]) -> Optional[EntryEffects]:
+    """None if its class declares none. @raises Unfit: if it lacks some, which under a new name would seem to be gone"""
+    forms = declared(type(actor))
+    for name, each in stored.items():
+        if each["version"] == actor._version and name not in forms:
+            raise Unfit("a class of %s that declares the entries '%s', of which %d are stored, or that has a higher "
+                        "version" % (actor._type, name, each["size"]))
+    if not forms:
+        return None
+    entries = vars(actor)["_holdfast_entries"] = EntryEffects(forms, stored, fetch, refusal)
+    return entries
+
+
+async def _on_loop(method: Coroutine[Any, Any, Any], entries: EntryEffects) -> Any:
+    entries.loop_thread = threading.get_ident()
+    return await method
 
 
 def mended(kind: Type[Actor], turn: Dict[str, Any]) -> Outcome:
@@ -156,6 +192,7 @@ def _as_written(message: Message) -> Message:
 
 def load(actor: Actor, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
     """Gives the actor a stored state. @return the same in the form of its own version"""
+    declared(type(actor))
     try:
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)

@@ -155,12 +155,18 @@ def _warn_of_plain(hint: Any, error: Exception) -> None:
 
 @cached
 def attributes(kind: Any) -> Dict[str, Any]:
-    """The annotations of what is stored of an actor or a dataclass, by name."""
-    hints = typing.get_type_hints(kind)
+    """The annotations of what is stored of an actor or a dataclass, by name. An actor's entries are stored apart."""
+    hints = {name: hint for name, hint in typing.get_type_hints(kind).items()
+             if not (is_entries(hint) and hasattr(kind, "_holdfast_method"))}
     if dataclasses.is_dataclass(kind):
-        return {field.name: hints[field.name] for field in dataclasses.fields(kind)}
+        return {field.name: hints[field.name] for field in dataclasses.fields(kind) if field.name in hints}
     return {name: hint for name, hint in hints.items()
             if not name.startswith("_") and (typing.get_origin(hint) or hint) is not typing.ClassVar}
+
+
+def is_entries(hint: Any) -> bool:
+    outer = typing.get_origin(hint) or hint
+    return isinstance(outer, type) and "_holdfast_is_entries" in vars(outer)
 
 
 class Writer:

@@ -199,6 +199,7 @@ class ActorWorker:
         turn: Dict[str, Any] = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
         troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
         in_use = threading.Lock()  # the link takes one call at a time, and the method may have threads
+        unread: List[Exception] = []  # likewise, of reads of entries
         is_over = False
 
         def call(op: str, argument: Any) -> Any:
@@ -222,15 +223,35 @@ class ActorWorker:
                 raise actor_turns.error_in(reply)
             return reply["result"]
 
+        def fetch(wanted: Dict[str, Any]) -> Any:
+            with in_use:
+                if is_over:
+                    raise RuntimeError("the call of this actor has ended; read entries before the method returns")
+                try:
+                    reply = call("actor_entries", wanted)
+                    if not reply["code"]:
+                        return reply["result"]
+                    why = reply["message"]
+                except Exception as error:
+                    why = str(error).strip() or "the connection has ended"
+                unread.append(Unavailable("%s.%s had no effect, because its entries could not be read: %s"
+                                          % (turn["type"], turn["method"], why)))
+                raise unread[0]
+
         sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
         self._count(stay, 1)
         try:
             try:
                 outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, sent,
-                                          self._finish)
+                                          self._finish, fetch=fetch)
             finally:
                 with in_use:
                     is_over = True
+                if unread:
+                    raise unread[0]
+            if outcome.effects and "entries" in outcome.effects and turn.get("entries") is None:
+                raise Unavailable("%s.%s had no effect: entries need a later version of Holdfast than the host has; "
+                                  "upgrade the hosts" % (turn["type"], turn["method"]))  # which would ignore them
             if outcome.effects and "plans" in outcome.effects:
                 self._require_plans_run(turn, outcome.effects["plans"])
             answer = dict(link.result(outcome.result), effects=outcome.effects)
@@ -244,7 +265,7 @@ class ActorWorker:
                 answer["error"] = described_error(link, TypeError(str(mismatch)))
         except BaseException as error:  # sys.exit() too: the caller has to know
             is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
-            answer = {"error": described_error(link, error, keeps_code=not is_refusal)}
+            answer = {"error": described_error(link, error, keeps_code=not is_refusal or bool(unread))}
         finally:
             self._count(stay, -1)
         if troubles:

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.ErrorCode;
@@ -30,14 +31,17 @@ import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.ActorPlan;
+import io.holdfast.types.pool.ActorEffects.NewEntries;
 import io.holdfast.types.pool.ActorEffects.NewReminder;
 import io.holdfast.types.pool.ActorEffects.NewTask;
 import io.holdfast.types.pool.ActorEffects.NextCall;
 import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -80,6 +84,7 @@ final class WorkerTurn {
   private final Origin origin;
   private final TraceContext trace; // null for none
   private final boolean waitsForCode;
+  private final Long entriesToken; // null if the actor has none
   private final Promise<Value> result = Promise.promise();
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
   private PromisedCall attempt; // this and the rest: on the loop of the actor
@@ -98,6 +103,7 @@ final class WorkerTurn {
     this.effects = effects;
     this.origin = origin;
     this.trace = trace;
+    entriesToken = home.object().data().entries().isEmpty() ? null : home.newToken();
   }
 
   /** Completes on any thread. */
@@ -196,9 +202,27 @@ final class WorkerTurn {
         home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs(),
         Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
-        Optional.ofNullable(trace).map(TraceContext::headers), Optional.of(true), Optional.empty());
+        Optional.ofNullable(trace).map(TraceContext::headers), Optional.of(true), Optional.empty(),
+        Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
+            stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys())))),
+        Optional.ofNullable(entriesToken));
     // Only so many reminders run at a time, so one that waited would hold up those of other types.
     return toAct(turn, call.arguments(), !(call instanceof ReminderCall));
+  }
+
+  /**
+   * A worker's read may reach another leader than the one that runs its operation, and the entries may differ there.
+   *
+   * @param running null if no operation of the actor runs here
+   * @throws Unavailable if a worker reads for another operation
+   */
+  static void requireOwnRead(RunningOperation running, Call read) {
+    Value token = ((DictValue) read.arguments().value(0)).get(ActorTurn.TOKEN);
+    Long own = running == null || running.inWorker == null ? null : running.inWorker.entriesToken;
+    if (token != null && (own == null || !token.equals(Value.of(own)))) {
+      throw new Unavailable("the operation that reads the entries of '" + read.target().name() + "' has ended, or "
+          + "another host leads now; try again");
+    }
   }
 
   /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
@@ -238,9 +262,14 @@ final class WorkerTurn {
   }
 
   private void note(ActorEffects wanted, List<ObjectCall> messages) {
+    List<NewEntries> ofEntries = changedEntries(wanted);
+    if (!ofEntries.isEmpty()) {
+      effects.mayUse(new EntryEffects(home, null, wanted.version(), false));
+    }
     if (wanted.deleted()) {
       effects.deleteStored();
     }
+    ofEntries.forEach(this::note);
     wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state)));
     wanted.cancelled().forEach(effects::cancelReminder);
     wanted.reminders().forEach(this::remind);
@@ -253,6 +282,31 @@ final class WorkerTurn {
     }
     wanted.cancelledTasks().ifPresent(names -> names.forEach(effects::cancelTask));
     wanted.plans().ifPresent(plans -> plans.forEach(plan -> note(plan, sent)));
+  }
+
+  /** A worker of version 0.3 cannot decline entries that its class lacks, and could delete them unseen. */
+  private List<NewEntries> changedEntries(ActorEffects wanted) {
+    for (EntriesCounted stored : home.object().data().entries().values()) {
+      if (wanted.entries().isEmpty() && stored.version() >= wanted.version()) {
+        throw new Unavailable(call + " had no effect: its worker does not know the entries '" + stored.name() + "'; "
+            + "replace it with one whose class declares them");
+      }
+    }
+    return wanted.entries().orElse(List.of());
+  }
+
+  private void note(NewEntries changed) {
+    EntryEffects entries = effects.entries();
+    if (changed.cleared()) {
+      entries.clear(changed.name());
+    }
+    changed.removed().forEach(key -> entries.write(changed.name(), key, null));
+    for (List<Value> pair : changed.put()) {
+      if (pair.size() != 2 || pair.get(1) == NoneValue.NONE) {
+        throw new BadArguments("each of 'put' is a key and a value that is not null; correct the worker");
+      }
+      entries.write(changed.name(), pair.get(0), pair.get(1));
+    }
   }
 
   private void note(ActorPlan plan, List<Outgoing> sent) {

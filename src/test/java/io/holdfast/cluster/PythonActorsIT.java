@@ -218,7 +218,7 @@ class PythonActorsIT {
       SharedObjects objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
       HostProcess first = cluster.leaderOfFirstPartition(objects);
       useNotebooks(places.stream().filter(place -> place.host() != first).findFirst().orElseThrow(),
-          "-kclients", "-kmessages", "-kquestions", "-kversion");
+          "-kclients", "-kentries", "-kmessages", "-kquestions", "-kversion");
       raiseSalariesWhileKilling(() -> cluster.leaderOfFirstPartition(objects));
       assertThat(cluster.logs()).doesNotContain("stay in partition 0");
     } finally {

@@ -20,6 +20,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -139,6 +140,9 @@ final class AccessFilter {
 
   /** What the call does. A batch does what is in it, and may be made by whoever may do all of that. */
   private static Set<String> operations(Call call) {
+    if (call.operation().equals("actor_entries") && call.target().name().equals(SharedPool.WORKERS)) {
+      return Set.of("take"); // which has given the worker the state of the same actor
+    }
     Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.callsOfBatch(call.arguments()).stream()
         .map(ObjectOperations.BatchCall::op).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
     return ofBatch.isEmpty() ? Set.of(call.operation()) : ofBatch;

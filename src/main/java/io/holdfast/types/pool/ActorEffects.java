@@ -18,15 +18,28 @@ import org.jetbrains.annotations.ApiStatus;
  * @param toActors for each message, whether its target is meant to be an actor
  * @param plans its requests and tasks; empty if it has made none
  * @param cancelledTasks names of earlier tasks; empty if it has cancelled none
+ * @param entries what it has changed of them; absent if the worker knows nothing of entries
  */
 public record ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
     List<String> cancelled, List<Boolean> toActors, @AbsentIfEmpty Optional<List<ActorPlan>> plans,
-    @AbsentIfEmpty Optional<List<String>> cancelledTasks) {
+    @AbsentIfEmpty Optional<List<String>> cancelledTasks, @AbsentIfEmpty Optional<List<NewEntries>> entries) {
 
-  /** Without requests and tasks. */
+  /** Without requests, tasks and entries. */
   public ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
       List<String> cancelled, List<Boolean> toActors) {
-    this(deleted, version, state, reminders, cancelled, toActors, Optional.empty(), Optional.empty());
+    this(deleted, version, state, reminders, cancelled, toActors, Optional.empty(), Optional.empty(),
+        Optional.empty());
+  }
+
+  /**
+   * The changes of the entries with one name.
+   *
+   * @param cleared whether all earlier ones are removed first
+   * @param put each a key and its value
+   * @param removed their keys
+   */
+  @ApiStatus.Internal
+  public record NewEntries(String name, boolean cleared, List<List<Value>> put, List<Value> removed) {
   }
 
   /** A reminder. @param everyMs empty if it comes once */

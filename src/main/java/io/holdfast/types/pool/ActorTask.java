@@ -1,6 +1,8 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -11,9 +13,12 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -135,6 +140,17 @@ final class ActorTask {
         new Caller(session, "", Call.NOT_REPEATED, 0), nowMs + LONGEST_ASK_MS, null, origin,
         turn.trace().map(its -> TraceContext.of(its.get(TraceContext.PARENT), its.get(TraceContext.STATE)))
             .orElse(null));
+  }
+
+  /** The turn names the actor, not the worker. So that reads only actors of the types that it may offer. */
+  CallData readOfEntries(Map<String, Value> range, long nowMs) {
+    Map<Value, Value> read = new LinkedHashMap<>();
+    range.forEach((name, part) -> read.put(Value.of(name), part));
+    read.put(Value.of("of_operation"), Value.of(true));
+    read.put(Value.of(ActorTurn.TOKEN), Value.of(turn.entriesToken()
+        .orElseThrow(() -> new BadArguments("this actor has no entries; read only those that 'turn' names"))));
+    return new CallData(CallTarget.of(ActorNames.of(turn.type(), turn.key())), "$entries",
+        Arguments.positional(new DictValue(read)), Caller.anonymous(), nowMs + LONGEST_ASK_MS, null, null);
   }
 
   ActorOutcome<Value> outcome(TaskAnswer<Value> answer) {

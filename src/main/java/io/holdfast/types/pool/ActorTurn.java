@@ -19,12 +19,19 @@ import org.jetbrains.annotations.ApiStatus;
  * @param trace the W3C headers of the operation's span, if it is part of a trace
  * @param takesPlans true if the hosts read requests and tasks in the effects. Those of version 0.3 would ignore them
  * @param task present if this is an attempt of a task. Then {@code method} is its function, and there is no state
+ * @param entries those that are stored, by their names. Absent unless the hosts read entries in the effects
+ * @param entriesToken tells this operation from all others, also from those of another leader. The pool adds it to each
+ *     read of entries; absent if none are stored
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
     @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly,
     @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
-    @AbsentIfEmpty Optional<AttemptOfTask> task) {
+    @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
+    @AbsentIfEmpty Optional<Long> entriesToken) {
+  /** The key of {@link #entriesToken} in a read of entries. */
+  @ApiStatus.Internal
+  public static final String TOKEN = "token";
   /** The name of the thread with which a worker takes the attempts of tasks, and hears that they are cancelled. */
   static final String THREAD_OF_TASKS = "tasks";
   /** The type of the error with which the pool ends an attempt at its time limit. */
@@ -40,6 +47,19 @@ public record ActorTurn(String type, String key, String method, long version, Di
    */
   @ApiStatus.Internal
   public record AttemptOfTask(String id, int number, boolean wantsResult) {
+  }
+
+  /** The stored entries of one name. @param version of the class that has changed them last */
+  @ApiStatus.Internal
+  public record EntriesOfTurn(long size, long version, boolean textKeys) {
+  }
+
+  /** Without entries. */
+  public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
+      long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
+      Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task) {
+    this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
+        task, Optional.empty(), Optional.empty());
   }
 
   /** Of a method that can make no requests and no tasks. */

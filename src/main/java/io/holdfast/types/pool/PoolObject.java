@@ -29,6 +29,7 @@ import io.holdfast.types.pool.PoolFact.WorkerLost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -541,11 +542,24 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     CallData call = method.question(question, requireHolder().session(), nowMs());
     Future<ActorReply> reply = awaitHost(host -> host.read(call), answer -> {
       method.asks(-1);
-      return answer.failed() ? ActorReply.of(Call.errorOf(answer.cause()))
-          : new ActorReply(answer.result(), "", "", "", Optional.empty());
+      return replyOf(answer);
     });
     method.asks(1);
     return reply;
+  }
+
+  @Override
+  public Future<ActorReply> actorEntries(String worker, long task, Map<String, Value> range) {
+    ActorTask method = takenActor(worker, task);
+    if (!runsActors()) { // in a pool of their own, anybody could make up a turn
+      throw new BadArguments("only the pool '" + WORKERS + "' reads the entries of actors; attach the worker there");
+    }
+    CallData call = method.readOfEntries(range, nowMs());
+    return awaitHost(host -> host.readEntries(call), PoolObject::replyOf);
+  }
+
+  private static ActorReply replyOf(AsyncResult<Value> answer) {
+    return answer.failed() ? ActorReply.of(Call.errorOf(answer.cause())) : new ActorReply(answer.result(), "", "", "");
   }
 
   private ActorTask takenActor(String worker, long id) {

@@ -109,4 +109,8 @@ public interface SharedPool<V> {
   @Operation("Calls an operation that only reads, for the method of an actor that this session has taken. Returns its "
       + "result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method.")
   Future<ActorReply> actorAsks(String worker, long task, ObjectCall question);
+
+  @Operation("Reads a page of the entries of the actor whose method this session has taken. Returns the page or the "
+      + "error. A user needs only the permission for take. Fails with Cancelled if nobody waits for the method.")
+  Future<ActorReply> actorEntries(String worker, long task, Map<String, V> range);
 }

@@ -1,0 +1,132 @@
+"""The keys and values of entries as they are stored, with the limits of a host."""
+import base64
+import copy
+import dataclasses
+import datetime
+import decimal
+import enum
+import json
+import math
+import uuid
+from typing import Any, Callable, NamedTuple, Optional, Tuple
+
+from ..errors import BadArguments, TooLarge, Unavailable
+from .entry_pages import Stored
+from .forms import PLAIN, plain_number
+from .values import Writer, from_state
+
+LONGEST_KEY, LARGEST_VALUE, DEEPEST_JSON = 1_024, 1 << 20, 64
+_MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
+_IMMUTABLE = (enum.Enum, decimal.Decimal, uuid.UUID, datetime.date, datetime.time, datetime.timedelta)
+
+
+class EntryForm(NamedTuple):
+    """What a class declares of its entries with one name."""
+
+    name: str
+    owner: str  # the name of the class
+    version: int  # of the class
+    keys: type
+    values: Any  # their annotation
+    upgrade: Optional[Callable[[int, Any], Any]]
+
+    def __str__(self) -> str:
+        return "'%s' of %s" % (self.name, self.owner)
+
+    def entry(self, key: Any) -> str:
+        return "the entry %.100r in %s" % (key, self)
+
+    def key(self, given: Any) -> Any:
+        """Raises if no entry can have this key."""
+        key = plain_number(given)
+        if type(key) is not self.keys:
+            raise TypeError("a key of the entries %s is of the type %s, not %s; convert it"
+                            % (self, self.keys.__name__, type(key).__name__))
+        if isinstance(key, int) and not -2 ** 63 <= key < 2 ** 63:
+            raise BadArguments("a key of the entries %s has more than 64 bits; use text for such keys" % (self,))
+        if isinstance(key, str):
+            try:
+                size = len(key.encode())
+            except UnicodeEncodeError:
+                raise BadArguments("a key of the entries %s has half of a surrogate pair; remove it"
+                                   % (self,)) from None
+            if size > LONGEST_KEY:
+                raise TooLarge("a key of the entries %s has %d bytes as UTF-8, and the limit is %d; use a hash of it, "
+                               "and keep the text in the value" % (self, size, LONGEST_KEY))
+        return key
+
+    def data(self, key: Any, value: Any) -> Any:
+        """A copy of the value. @raises TypeError: if it would not come back"""
+        if value is None:
+            raise TypeError("%s cannot be None; to remove it, use del or pop()" % self.entry(key))
+        try:
+            return Writer().write(value, self.values)
+        except TypeError as error:
+            raise TypeError("%s cannot be stored: %s" % (self.entry(key), error)) from None
+
+    def weigh(self, key: Any, data: Any) -> int:
+        """What a change counts for. @param data: None to remove the entry; @raises TooLarge: if it cannot be stored"""
+        of_key = 1 + (len(key.encode()) if isinstance(key, str) else (max(key, ~key).bit_length() + 7) // 8)
+        if data is None:
+            return of_key
+        tagged = _tagged(data)
+        size = len(json.dumps(tagged, ensure_ascii=False, separators=(",", ":")).encode(errors="backslashreplace"))
+        if size > LARGEST_VALUE:
+            raise TooLarge("%s has %d bytes as JSON, and the limit is %d; divide it among several entries"
+                           % (self.entry(key), size, LARGEST_VALUE))
+        if size > 2 * DEEPEST_JSON and _depth(tagged) > DEEPEST_JSON:
+            raise TooLarge("%s is nested more than %d levels deep as JSON; make it flatter"
+                           % (self.entry(key), DEEPEST_JSON))
+        return of_key + size
+
+    def value(self, stored: Stored) -> Tuple[Any, Any]:
+        """With its data as this class would store it; None for that if the value cannot change.
+
+        @raises Unavailable: as for a state, because another version of the class may take it"""
+        data = stored["value"]
+        try:
+            if stored["version"] > self.version:
+                raise TypeError("this class has version %d" % self.version)
+            if stored["version"] < self.version and self.upgrade is not None:
+                data = self.upgrade(stored["version"], copy.deepcopy(data))
+            value = from_state(data, self.values)
+            if value is None:
+                raise TypeError("it has become None")
+            return value, None if is_immutable(value) else Writer().write(value, self.values)
+        except Exception as error:  # whatever the class does
+            raise Unavailable("%s has version %d, and cannot be read (%s: %s); run the class that has stored it, or "
+                              "raise the version and convert it with Entries.upgrade_with(). It is unchanged"
+                              % (self.entry(stored["key"]), stored["version"], type(error).__name__, error)) from error
+
+
+def is_immutable(value: Any) -> bool:
+    """False unless it is certain."""
+    if type(value) in PLAIN or isinstance(value, _IMMUTABLE):
+        return True
+    if isinstance(value, (tuple, frozenset)):
+        return all(map(is_immutable, value))
+    return bool(getattr(getattr(value, "__dataclass_params__", None), "frozen", False)) and all(
+        is_immutable(getattr(value, field.name)) for field in dataclasses.fields(value))
+
+
+def _tagged(data: Any) -> Any:
+    """With the tags that the JSON of a host has."""
+    kind = type(data)
+    if kind is dict and all(type(key) is str for key in data):
+        return {"$" + key if key[:1] == "$" else key: _tagged(item) for key, item in data.items()}
+    if kind is dict:
+        return {"$dict": [[_tagged(key), _tagged(item)] for key, item in data.items()]}
+    if kind in (list, tuple, set, frozenset):
+        items = [_tagged(item) for item in data]
+        return items if kind is list else {"$" + kind.__name__: items}
+    if kind is bytes:
+        return {"$bytes": base64.b64encode(data).decode()}
+    if kind is int and abs(data) > _MOST_EXACT or kind is float and not math.isfinite(data):
+        return {"$" + kind.__name__: str(data)}
+    return data
+
+
+def _depth(tagged: Any) -> int:
+    if type(tagged) not in (dict, list):
+        return 0
+    return 1 + max(map(_depth, tagged.values() if type(tagged) is dict else tagged), default=0)
