@@ -102,7 +102,9 @@ final class StateReads {
       table.requireOpen();
       EntryRead asked = StateCalls.argument(call, EntryRead.class);
       ActorCell cell = table.cell(name);
-      if (asked.ofOperation() && cell != null && cell.loaded != null && cell.loaded.object().awaited() != null) {
+      RunningOperation running = cell == null || cell.loaded == null ? null : cell.loaded.object().awaited();
+      WorkerTurn.requireOwnRead(running, call);
+      if (asked.ofOperation() && running != null) {
         return EntryPages.read(table, name, StateNumbers.read(cell.loaded), asked);
       } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
         throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");
