@@ -119,6 +119,8 @@ class EntriesTest(unittest.TestCase):
         self.refused(TooLarge, "changes at most", lambda a: a.other.update(dict.fromkeys(range(9), "x" * 10 ** 6)))
         with mock.patch.object(entry_drafts, "MOST_CHANGES", 3):
             self.refused(TooLarge, "changes at most", lambda a: a.other.update(dict.fromkeys(range(4), 1)))
+        with mock.patch("holdfast.actors.kit.HEAVIEST_CHANGE", 800):
+            self.refused(TooLarge, "one item for 'shelf-changes'", lambda a: a.other.update({1: [0] * 100}))
         for key in range(17):
             self.do(lambda a: a.other.update({key: ["x" * 10 ** 6]}))
         self.refused(TooLarge, "could change in place", lambda a: sum(map(len, a.other.values(start=0))))

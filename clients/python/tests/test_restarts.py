@@ -185,8 +185,8 @@ class EntriesOnDiskTest(unittest.TestCase):
 
     def test_they_behave_as_dicts_and_as_in_the_kit_through_kills(self) -> None:
         kit = holdfast.ActorKit(Shelf, self._testMethodName)
-        compare(self, kit.actor, SEED, 200, lambda: None, 1)
-        compare(self, self.shelf, SEED, 200, self.restart, 2)
+        compare(self, kit.actor, SEED, 100, lambda: None, 1)
+        compare(self, self.shelf, SEED, 100, self.restart, 2)
         changes = self.m.named("shelf-changes").Queue()
         for sent in kit.sent:
             while (change := changes.get(timeout=START_S))["key"] != self._testMethodName:

@@ -22,7 +22,7 @@ from . import turns as actor_turns
 from .calls import Method, Mismatch
 from .entries import declared
 from .entry_drafts import EntryEffects
-from .kit_entries import KitEntries
+from .kit_entries import HEAVIEST_CHANGE, KitEntries, weight
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
 from .states import changed
@@ -434,6 +434,9 @@ class ActorKit(Generic[A]):
         if state is None and "changed" in of_entries and not effects["deleted"]:
             state = self._states[name][1]
         if queue is not None and (state is not None or effects["deleted"] and name in self._states):
+            if weight([state, of_entries]) > HEAVIEST_CHANGE:
+                raise TooLarge("the changes of this call do not fit into one item for '%s', so it had no effect; "
+                               "change fewer entries at once" % queue)
             self._changes += 1
             messages.append(_Change(queue, "put", [{
                 "actor": name, "key": unquote(key), "number": self._changes,
