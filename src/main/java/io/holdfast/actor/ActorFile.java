@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.CompactFile.Aim;
 import io.holdfast.actor.IdleActor.Keys;
 import io.holdfast.journal.Replica.Captured;
 import io.vertx.core.Future;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -63,9 +65,13 @@ final class ActorFile {
   private final Set<Long> removed = ConcurrentHashMap.newKeySet(); // incarnations that the file may still have
   private final ReadWriteLock opening = new ReentrantReadWriteLock(); // whoever uses the maps has its read lock
   private final Object flushing = new Object();
+  private final AtomicBoolean isUpkeepPlanned = new AtomicBoolean();
+  private long dataBytes; // as the disk was told; this and the next: guarded by flushing
+  private boolean isBusy; // whether there was a flush since upkeep began last
   private Path path; // this and the next: guarded by opening; null until they are needed
   private ActorMaps maps;
   private volatile boolean hasChanged; // ever
+  private volatile boolean isBehind; // whether changes have come since the latest flush began
   private volatile boolean isUsed;
   private volatile boolean isClosed;
   private volatile long highest; // incarnation
@@ -143,17 +149,21 @@ final class ActorFile {
     synchronized (changes) {
       changes.add(new Change(actor, null));
     }
+    flushLater();
   }
 
   /** Writes all changes so far. After a failure, the next flush writes them again. */
   void flush() {
     synchronized (flushing) {
+      hasChanged = true;
+      isBehind = false;
+      isBusy = true;
+      planUpkeep();
       List<Change> batch;
       synchronized (changes) {
         batch = List.copyOf(changes);
       }
       EntryStore.Flush ofEntries = entries.beginFlush();
-      hasChanged = true;
       try {
         takeRoom(0);
         with(open -> write(open, batch, ofEntries));
@@ -177,8 +187,8 @@ final class ActorFile {
 
   private void failed(UncheckedIOException e) {
     boolean isNews = trouble == null && !isClosed;
-    trouble = "idle actors cannot be written to disk (" + e.getMessage() + "); free space in the data directory, or "
-        + "repair its disk. They stay in memory meanwhile";
+    trouble = "idle actors and entries cannot be written to disk (" + e.getMessage() + "); free space in the data "
+        + "directory, or repair its disk. They stay in memory meanwhile";
     if (isNews) {
       log.warn(trouble);
     }
@@ -188,17 +198,22 @@ final class ActorFile {
     synchronized (changes) {
       changes.subList(0, batch.size()).clear();
     }
-    opening.writeLock().lock(); // a read that began earlier may have seen them
-    try {
-      batch.stream().filter(change -> change.after == null)
-          .forEach(change -> removed.remove(change.before.incarnation()));
-    } finally {
-      opening.writeLock().unlock();
-    }
+    afterReads(() -> batch.stream().filter(change -> change.after == null) // an earlier read may have seen them
+        .forEach(change -> removed.remove(change.before.incarnation())));
     isUsed = true;
     if (trouble != null) {
       trouble = null;
-      log.info("idle actors are written to disk again");
+      log.info("idle actors and entries are written to disk again");
+      flushLater(); // this flush had only the entries of the one that failed
+    }
+  }
+
+  private void afterReads(Runnable task) {
+    opening.writeLock().lock();
+    try {
+      task.run();
+    } finally {
+      opening.writeLock().unlock();
     }
   }
 
@@ -224,7 +239,8 @@ final class ActorFile {
     names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
     reminders.forEach((key, earliestMs) -> set(open, open.reminders, key, earliestMs));
     ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
-    commit(open);
+    open.commit(this::takeRoom);
+    report(open.dataBytes());
     return null;
   }
 
@@ -236,13 +252,13 @@ final class ActorFile {
       map.put(key, value);
     }
     if (open.shouldCommit()) {
-      commit(open);
+      open.commit(this::takeRoom);
     }
   }
 
-  private void commit(ActorMaps open) {
-    takeRoom(open.unsavedBytes());
-    open.commit();
+  private void report(long bytes) {
+    disk.space().countData(bytes - dataBytes);
+    dataBytes = bytes;
   }
 
   private static String nameKey(Keys actor) {
@@ -257,6 +273,57 @@ final class ActorFile {
   void whileUnchanged(Runnable task) {
     synchronized (flushing) {
       task.run();
+    }
+  }
+
+  // ---------------------------------------------------------------- upkeep
+
+  /** Does not block. A change may free far more of the file than it takes of the heap, so it must not wait for more. */
+  void flushLater() {
+    if (hasChanged && !isBehind) {
+      isBehind = true;
+      planUpkeep();
+    }
+  }
+
+  private void planUpkeep() {
+    if (!isClosed && isUpkeepPlanned.compareAndSet(false, true)) {
+      disk.later().execute(() -> upkeep(null));
+    }
+  }
+
+  /**
+   * Writes what waits, and then shrinks the file. Each step is a task of its own, so that flushes get their turn.
+   *
+   * @param before the aim of the step before; null for the first
+   */
+  private void upkeep(Aim before) {
+    synchronized (flushing) {
+      if (isClosed) {
+        return;
+      }
+      boolean isOver = true;
+      boolean isNeededAgain = true;
+      try {
+        if (before == null && (isBehind || trouble != null)) {
+          flush();
+        }
+        Aim aim = isBusy || before == Aim.BUSY ? Aim.BUSY : Aim.AT_REST;
+        isBusy = false;
+        afterReads(() -> { }); // they keep chunks from being freed
+        isOver = !with(open -> open.shrink(aim, this::takeRoom));
+        isNeededAgain = aim == Aim.BUSY;
+        if (!isOver) {
+          disk.writer().execute(() -> upkeep(aim));
+        }
+      } catch (UncheckedIOException e) {
+        failed(e);
+      } finally {
+        isUpkeepPlanned.set(!isOver);
+        if (isOver && (isNeededAgain || isBehind)) {
+          planUpkeep();
+        }
+      }
     }
   }
 
@@ -428,7 +495,8 @@ final class ActorFile {
       path = disk.space().newFile();
     }
     try {
-      maps = new ActorMaps(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt()), isUsed ? maps : null);
+      maps = new ActorMaps(new CompactFile(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt())),
+          isUsed ? maps : null);
     } catch (IOException emptied) { // also a write may find that out
       disk.space().lost(emptied);
       throw emptied;
@@ -458,6 +526,7 @@ final class ActorFile {
         opening.writeLock().unlock();
       }
       synchronized (flushing) {
+        report(0);
         synchronized (changes) {
           changes.clear();
         }

@@ -2,7 +2,8 @@ package io.holdfast.actor;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -15,11 +16,6 @@ import org.h2.mvstore.type.StringDataType;
 
 /** The sorted maps of an {@link ActorFile} in H2's MVStore, from one opening until a failure closes them. */
 final class ActorMaps {
-  /** Changed pages wait in the heap until they are committed. */
-  private static final int MOST_UNSAVED_BYTES = 3 << 20;
-  /** The store only appends. Parts of the file are rewritten while less than this is in use. */
-  private static final int LEAST_FILL_PERCENT = 40;
-
   /** By incarnation: {@link IdleActor#encode}. */
   final MVMap<Long, byte[]> actors;
   /** The incarnations, in the order of the names. */
@@ -28,6 +24,7 @@ final class ActorMaps {
   final MVMap<String, Long> reminders;
   /** As {@link EntryStore} writes them. */
   final MVMap<byte[], byte[]> entries;
+  private final CompactFile file;
   private final MVStore store;
   private volatile long committed;
 
@@ -58,17 +55,34 @@ final class ActorMaps {
     }
   }
 
+  /**
+   * To copy a page out of its chunk, the store writes the page's first key again. That of an inner page may have been
+   * removed, and then the chunk would stay for good. The next key is below the same page.
+   */
+  private static final class MovableMap<K, V> extends MVMap<K, V> {
+    MovableMap(Map<String, Object> config, DataType<K> keys, DataType<V> values) {
+      super(config, keys, values);
+    }
+
+    @Override
+    public V operate(K key, V value, DecisionMaker<? super V> decision) {
+      K next = value == null && !DecisionMaker.REMOVE.equals(decision) ? ceilingKey(key) : null;
+      return super.operate(next == null ? key : next, value, decision);
+    }
+  }
+
   /** @param before the maps that had this file last; null if it is new */
-  ActorMaps(Path file, int cacheMegabytes, ActorMaps before) throws IOException {
-    store = new MVStore.Builder().fileName(file.toAbsolutePath().toString()).autoCommitDisabled()
-        .autoCommitBufferSize(0).cacheSize(cacheMegabytes).cacheConcurrency(2).keysPerPage(32).open();
+  ActorMaps(CompactFile file, ActorMaps before) throws IOException {
+    this.file = file;
+    store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().autoCommitBufferSize(0).keysPerPage(32)
+        .open();
     try {
       committed = store.getCurrentVersion();
       if (before != null && committed < before.committed) {
         throw new IOException(file + " has lost what was written to it");
       }
       store.setRetentionTime(0); // the file need not survive a power cut
-      store.setVersionsToKeep(2);
+      store.setVersionsToKeep(2); // with fewer, a failed write could damage what the latest commit refers to
       actors = open("actors", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE);
       names = open("names", StringDataType.INSTANCE, LongDataType.INSTANCE);
       reminders = open("reminders", StringDataType.INSTANCE, LongDataType.INSTANCE);
@@ -80,7 +94,12 @@ final class ActorMaps {
   }
 
   private <K, V> MVMap<K, V> open(String name, DataType<K> keys, DataType<V> values) {
-    return store.openMap(name, new MVMap.Builder<K, V>().keyType(keys).valueType(values));
+    return store.openMap(name, new MVMap.Builder<K, V>() {
+      @Override
+      protected MVMap<K, V> create(Map<String, Object> config) {
+        return new MovableMap<>(config, keys, values);
+      }
+    }.keyType(keys).valueType(values));
   }
 
   /** Meanwhile, nothing that the task may read is overwritten. */
@@ -93,21 +112,35 @@ final class ActorMaps {
     }
   }
 
-  int unsavedBytes() {
-    return store.getUnsavedMemory();
-  }
-
+  /** Changed pages wait in the heap until they are committed. */
   boolean shouldCommit() {
-    return store.getUnsavedMemory() > MOST_UNSAVED_BYTES;
+    return store.getUnsavedMemory() > CompactFile.SLICE_BYTES;
   }
 
-  void commit() {
-    store.compact(LEAST_FILL_PERCENT, MOST_UNSAVED_BYTES / 4);
+  /** @param takeRoom hears of bytes before they are written, and may throw */
+  void commit(LongConsumer takeRoom) {
+    takeRoom.accept(store.getUnsavedMemory());
     store.commit();
+    requireOpen();
+    committed = store.getCurrentVersion();
+    file.keepUp(takeRoom);
+  }
+
+  /** See {@link CompactFile#shrink}. */
+  boolean shrink(CompactFile.Aim aim, LongConsumer takeRoom) {
+    boolean hasMore = file.shrink(aim, takeRoom);
+    requireOpen();
+    return hasMore;
+  }
+
+  long dataBytes() {
+    return file.dataBytes();
+  }
+
+  private void requireOpen() {
     if (isClosed()) { // then it commits nothing, and does not say so
       throw new IllegalStateException("the file was closed by a failure", store.getPanicException());
     }
-    committed = store.getCurrentVersion();
   }
 
   boolean isClosed() {

@@ -47,6 +47,9 @@ public interface Scratch {
   /** The size of all files with facts. */
   long factBytes();
 
+  /** Files of another kind have so much more data, or less if it is negative. Does not block. */
+  void countData(long moreBytes);
+
   /** A file of another kind cannot be read. A voter of a cluster then makes all files again from its log. */
   void lost(IOException why);
 

@@ -8,8 +8,10 @@ import java.util.Queue;
 /** A disk to which each idle actor goes at once, and which reads and writes only when the test says so. */
 final class SlowDisk {
   boolean isFull;
+  long dataBytes;
   private final Queue<Runnable> reads = new ArrayDeque<>();
   private final Queue<Runnable> writes = new ArrayDeque<>();
+  private final Queue<Runnable> later = new ArrayDeque<>();
   private int files;
   private int turn;
 
@@ -26,7 +28,19 @@ final class SlowDisk {
           throw new IOException("the disk is full");
         }
       }
-    }, 0, 1, reads::add, writes::add);
+
+      @Override
+      public void countData(long moreBytes) {
+        dataBytes += moreBytes;
+      }
+    }, 0, 1, reads::add, writes::add, later::add);
+  }
+
+  /** What was planned for later becomes a write. @return false if there is nothing */
+  boolean passTime() {
+    boolean hasAny = writes.addAll(later);
+    later.clear();
+    return hasAny;
   }
 
   /** Does so many tasks. Reads and writes overtake each other. */

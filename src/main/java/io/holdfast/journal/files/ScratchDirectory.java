@@ -43,7 +43,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private final Executor thread;
   private final AtomicLong names = new AtomicLong();
   private final AtomicLong factBytes = new AtomicLong();
-  private final AtomicLong mostFactBytes = new AtomicLong(); // of which the journal still has the facts
+  private final AtomicLong dataBytes = new AtomicLong();
+  private final AtomicLong mostDataBytes = new AtomicLong(); // which the journal still has
   private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
   private int snapshots; // likewise
   private volatile boolean closed; // written under the lock of this
@@ -84,14 +85,24 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     return factBytes.get();
   }
 
-  /** About how much of the journal a snapshot would save, because files of facts were deleted since the last one. */
+  @Override
+  public void countData(long moreBytes) {
+    mostDataBytes.accumulateAndGet(dataBytes.addAndGet(moreBytes), Math::max);
+  }
+
+  /** About what a snapshot needs for the data in files of all kinds. */
+  public long dataBytes() {
+    return dataBytes.get();
+  }
+
+  /** About how much of the journal a snapshot would save, because data has left the files since the last one. */
   public long freedBytes() {
-    return Math.max(0, mostFactBytes.get() - factBytes.get());
+    return Math.max(0, mostDataBytes.get() - dataBytes.get());
   }
 
   /** A snapshot is complete, and still keeps the files that it may have read. */
   public void snapshotIsComplete() {
-    mostFactBytes.set(factBytes.get());
+    mostDataBytes.set(dataBytes.get());
   }
 
   @Override
@@ -157,7 +168,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     int size = Math.toIntExact(facts.stream().mapToLong(fact -> Integer.BYTES + (long) fact.length).sum());
     takeRoom(size);
     Written file = new Written(newNumber(), size, checksum(facts));
-    mostFactBytes.accumulateAndGet(factBytes.addAndGet(size), Math::max);
+    factBytes.addAndGet(size);
+    countData(size);
     try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(
         Files.newOutputStream(path(FACTS, file.number)), BUFFER_BYTES))) {
       for (byte[] fact : facts) {
@@ -274,6 +286,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     private void deleteNow() {
       try {
         Files.deleteIfExists(path(FACTS, number));
+        countData(-size);
         factBytes.addAndGet(-size);
       } catch (IOException e) {
         log.warn("a scratch file could not be deleted ({}); the next start tries again", e.toString());

@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Notices that a backlog is gone, whose items still take space in the journal. The log may never grow enough for the
- * next snapshot, but the scratch files show at once what it would save. Belongs to one thread, which may wait for the
- * disk.
+ * Notices that a backlog, actors or entries are gone, which still take space in the journal. The log may never grow
+ * enough for the next snapshot, but the scratch files show at once what it would save. Belongs to one thread, which may
+ * wait for the disk.
  */
 @ApiStatus.Internal
 public final class Shrinkage {
@@ -44,7 +44,7 @@ public final class Shrinkage {
     if (freed <= disk.options().getSnapshotBytes() / LEAST_PART) {
       sinceNs = now;
       return false;
-    } else if (now - changedNs < QUIET_NS && (now - sinceNs < LONGEST_NS || freed < disk.scratch().factBytes())) {
+    } else if (now - changedNs < QUIET_NS && (now - sinceNs < LONGEST_NS || freed < disk.scratch().dataBytes())) {
       return false;
     }
     sinceNs = now;
