@@ -118,6 +118,7 @@ final class EntryStore {
       }
       freshBytes += own.bytes;
     }
+    file.flushLater();
     flushIfDue();
   }
 

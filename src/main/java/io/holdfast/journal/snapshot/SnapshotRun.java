@@ -83,7 +83,7 @@ final class SnapshotRun {
   /** Returns the size of the snapshot. */
   Future<Long> run() {
     onWriter(() -> {
-      long spilled = disk.scratch().factBytes();
+      long spilled = disk.scratch().dataBytes();
       if (spilled > 0 && disk.room().bytes() < disk.room().neededFor(spilled)) {
         throw new NoRoom(spilled); // a try would use the room that consumers need to empty their queue
       }
