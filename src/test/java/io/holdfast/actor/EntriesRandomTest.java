@@ -246,7 +246,7 @@ class EntriesRandomTest {
     random = Seeds.random(seed);
     ActorDisk each = slow.in(directory); // in turn: no disk, a flush for each change, and one now and then
     begin(seed % 3 == 0 ? ActorDisk.NONE
-        : new ActorDisk(each.space(), seed % 3 == 1 ? 0 : 12_000, 1, each.reader(), each.writer()));
+        : new ActorDisk(each.space(), seed % 3 == 1 ? 0 : 12_000, 1, each.reader(), each.writer(), each.later()));
     for (int step = 0; step < 300; step++) {
       int luck = random.nextInt(50);
       int actor = random.nextInt(ACTORS);
