@@ -55,6 +55,18 @@ class ScratchRoomTest extends JournalOnDisk {
   }
 
   @Test
+  void actorsOrEntriesThatAreGoneCallForASnapshot() throws IOException {
+    JournalDisk disk = disk();
+    Shrinkage shrinkage = new Shrinkage(disk, () -> nowNs);
+    disk.scratch().countData(100 << 20);
+    assertThat(callsAfter(shrinkage, 60)).isFalse();
+    disk.scratch().countData(-99 << 20);
+    assertThat(callsAfter(shrinkage, 1)).as("at once").isFalse();
+    assertThat(callsAfter(shrinkage, 3)).isTrue();
+    assertThat(disk.scratch().factBytes()).as("of queues").isZero();
+  }
+
+  @Test
   void aBacklogThatIsGoneCallsForASnapshotUntilThereIsOne() throws IOException {
     JournalDisk disk = disk();
     Shrinkage shrinkage = new Shrinkage(disk, () -> nowNs);
