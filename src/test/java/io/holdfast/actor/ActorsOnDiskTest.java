@@ -339,7 +339,7 @@ class ActorsOnDiskTest {
     disk.finish();
     assertThat(refused.cause()).isInstanceOf(Unavailable.class).hasMessageContaining("the disk is full")
         .hasMessageContaining("free space");
-    assertThat(table.problems()).singleElement().asString().startsWith("Idle actors cannot be written");
+    assertThat(table.problems()).singleElement().asString().startsWith("Idle actors and entries cannot be written");
     assertThat(done(sum(0).add(-1))).isEqualTo(1);
     assertAllAreKept();
 
