@@ -1698,9 +1698,20 @@ export interface Host {
   abortOperation(actor: string): Promise<string | null>;
 
   /**
+   * Returns at most 'limit' (1 to 1000) of the committed entries that an actor has under this name, by their keys,
+   * or with 'reverse' the highest first. 'from' and 'through' are bounds that include their key, and 'before' is
+   * one that does not. Keys that are numbers may be given as text. Pass 'next' as 'after' until it is null. A name
+   * without entries gives an empty page. A user needs the permission to watch the actor.
+   */
+  actorEntries(actor: string, name: string, from?: unknown | null, through?: unknown | null, before?: unknown |
+      null, prefix?: string | null, after?: unknown | null, reverse?: boolean, limit?: Integer): Promise<{ entries: ({
+      key: any; version: number; value: any })[]; next: any | null }>;
+
+  /**
    * Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state' is
-   * null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, and returns the
-   * latest state then. Waits for no operation, and needs no class. A user needs the permission to watch the actor.
+   * null and 'number' is 0. If it has entries, 'entries' says how many of each name. With 'seen', waits until the
+   * number is another or the wait is over, and returns the latest state then. Waits for no operation, and needs no
+   * class. A user needs the permission to watch the actor.
    */
   actorState(actor: string, seen?: Integer | null, wait?: number | null): Promise<{ actor: string; key: string;
       number: number; version: number; state: any | null; entries?: any | null; changed?: ({ name: string; cleared:
@@ -1823,9 +1834,9 @@ export interface Host {
   /**
    * Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
    * text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole,
-   * and 'version' says which version of the class that is for. 'delete' removes the state and the reminders. Fails
-   * with BadArguments if the result does not fit the class, and with NoSuchObject if the actor has no state. A
-   * user needs the permission for it on the actor's name.
+   * and 'version' says which version of the class that is for. 'delete' removes the state, the entries and the
+   * reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the actor
+   * has no state. A user needs the permission for it on the actor's name.
    */
   mendState(actor: string, number: Integer, changes?: readonly unknown[], state?: object | null, version?: Integer |
       null, delete_?: boolean): Promise<void>;

@@ -400,6 +400,7 @@ exports.TYPES = {
   },
   host: {
     abort_operation: 'actor',
+    actor_entries: 'actor name from through before prefix after reverse limit',
     actor_state: 'actor seen wait',
     actor_states: 'prefix where after limit',
     backup: '',

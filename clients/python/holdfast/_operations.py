@@ -129,11 +129,21 @@ class HostOperations(Proxy):
         Returns the name of the operation; null if there is none."""
         return self._call("abort_operation", actor)
 
+    def actor_entries(self, actor: str, name: str, from_: Optional[Any] = None,
+                      through: Optional[Any] = None, before: Optional[Any] = None,
+                      prefix: Optional[str] = None, after: Optional[Any] = None,
+                      reverse: bool = False, limit: int = 100) -> Dict[str, Any]:
+        """Returns at most 'limit' (1 to 1000) of the committed entries that an actor has under this name, by their
+        keys, or with 'reverse' the highest first. 'from' and 'through' are bounds that include their key, and 'before'
+        is one that does not. Keys that are numbers may be given as text. Pass 'next' as 'after' until it is null. A
+        name without entries gives an empty page. A user needs the permission to watch the actor."""
+        return self._call("actor_entries", actor, name, from_, through, before, prefix, after, reverse, limit)
+
     def actor_state(self, actor: str, seen: Optional[int] = None, timeout: Optional[Time] = None) -> Dict[str, Any]:
         """Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state'
-        is null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, and returns the
-        latest state then. Waits for no operation, and needs no class. A user needs the permission to watch the
-        actor."""
+        is null and 'number' is 0. If it has entries, 'entries' says how many of each name. With 'seen', waits until the
+        number is another or the wait is over, and returns the latest state then. Waits for no operation, and needs no
+        class. A user needs the permission to watch the actor."""
         return self._call("actor_state", actor, seen, in_ms(timeout))
 
     def actor_states(self, prefix: str, where: Optional[List[Any]] = None, after: str = '',
@@ -238,9 +248,9 @@ class HostOperations(Proxy):
                    state: Optional[Dict[Any, Any]] = None, version: Optional[int] = None, delete: bool = False) -> None:
         """Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
         text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole, and
-        'version' says which version of the class that is for. 'delete' removes the state and the reminders. Fails with
-        BadArguments if the result does not fit the class, and with NoSuchObject if the actor has no state. A user needs
-        the permission for it on the actor's name."""
+        'version' says which version of the class that is for. 'delete' removes the state, the entries and the
+        reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the actor has
+        no state. A user needs the permission for it on the actor's name."""
         return self._call("mend_state", actor, number, [] if changes is None else changes, state, version, delete)
 
     def overview(self) -> Dict[str, Any]:

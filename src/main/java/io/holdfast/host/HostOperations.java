@@ -7,6 +7,7 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.Client;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
@@ -270,9 +271,9 @@ public interface HostOperations {
   Future<Optional<String>> abortOperation(String actor);
 
   @Operation(value = "Returns the last committed state of an actor: {actor, key, number, version, state}. If it has "
-      + "none, 'state' is null and 'number' is 0. With 'seen', waits until the number is another or the wait is over, "
-      + "and returns the latest state then. Waits for no operation, and needs no class. A user needs the permission to "
-      + "watch the actor.", reads = true)
+      + "none, 'state' is null and 'number' is 0. If it has entries, 'entries' says how many of each name. With "
+      + "'seen', waits until the number is another or the wait is over, and returns the latest state then. Waits for "
+      + "no operation, and needs no class. A user needs the permission to watch the actor.", reads = true)
   Future<StoredState> actorState(String actor, @Default("null") Optional<Long> seen, Wait wait);
 
   @Operation(value = "Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. "
@@ -282,11 +283,21 @@ public interface HostOperations {
   Future<StatePage> actorStates(String prefix, @Default("[]") List<Value> where, @Default("\"\"") String after,
       @Default("100") int limit);
 
+  @Operation(value = "Returns at most 'limit' (1 to 1000) of the committed entries that an actor has under this name, "
+      + "by their keys, or with 'reverse' the highest first. 'from' and 'through' are bounds that include their key, "
+      + "and 'before' is one that does not. Keys that are numbers may be given as text. Pass 'next' as 'after' until "
+      + "it is null. A name without entries gives an empty page. A user needs the permission to watch the actor.",
+      reads = true)
+  Future<EntryPage> actorEntries(String actor, String name, @Default("null") Optional<Value> from,
+      @Default("null") Optional<Value> through, @Default("null") Optional<Value> before,
+      @Default("null") Optional<String> prefix, @Default("null") Optional<Value> after,
+      @Default("false") boolean reverse, @Default("100") int limit);
+
   @Operation("Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of "
       + "'changes' is text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' "
-      + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state and "
-      + "the reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the "
-      + "actor has no state. A user needs the permission for it on the actor's name.")
+      + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state, the "
+      + "entries and the reminders. Fails with BadArguments if the result does not fit the class, and with "
+      + "NoSuchObject if the actor has no state. A user needs the permission for it on the actor's name.")
   Future<Void> mendState(String actor, long number, @Default("[]") List<Value> changes,
       @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,
       @Default("false") boolean delete);

@@ -219,6 +219,7 @@ public final class HttpEntrance {
     routes.get("/api/states").handler(states::search);
     routes.get("/api/states/:name").handler(states::read);
     routes.get("/api/states/:name/live").handler(states::follow);
+    routes.get("/api/states/:actor/entries").handler(states::entries);
     routes.get("/api/openapi.json").handler(this::describe);
     post(routes, "/api/host/:operation");
     post(routes, "/api/objects/:name/:operation");

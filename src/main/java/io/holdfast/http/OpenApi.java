@@ -59,6 +59,7 @@ final class OpenApi {
     page.read("/api/clients", "clients");
     page.read("/api/objects", "list");
     page.read("/api/states", "actor_states");
+    page.read("/api/states/{actor}/entries", "actor_entries");
     page.state("/api/states/{name}", "application/json", "The last committed state of an actor.");
     page.state("/api/states/{name}/live", "text/event-stream", "The state of an actor now, and after its changes.");
     SignIns.HOST.operations().forEach(operation -> page.call("/api/host/" + operation.name(), operation.name(),
@@ -85,7 +86,8 @@ final class OpenApi {
     }
     JsonArray parameters = new JsonArray();
     each(operation, (parameter, type) -> parameters.add(new JsonObject().put("name", parameter.name())
-        .put("in", "query").put("required", parameter.absent() == null).put("schema", schema(parameter, type))));
+        .put("in", path.contains("{" + parameter.name() + "}") ? "path" : "query")
+        .put("required", parameter.absent() == null).put("schema", schema(parameter, type))));
     paths.put(path, new JsonObject().put("get", new JsonObject().put("summary", operation.doc())
         .put("parameters", parameters).put("responses", responses(schema(resultType(operation))))));
   }

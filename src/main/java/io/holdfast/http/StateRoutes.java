@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The states of actors: one, a page of a search, and one with its changes as server-sent events. Thread-safe. */
+/**
+ * The states of actors: one, a page of its entries, a page of a search, and one with its changes as server-sent events.
+ * Thread-safe.
+ */
 final class StateRoutes {
   private static final String READ = "actor_state";
   /** After so long without a change, a comment shows proxies and the client that the stream lives. */
@@ -41,12 +44,26 @@ final class StateRoutes {
   }
 
   void search(RoutingContext request) {
-    Map<String, Value> arguments = new LinkedHashMap<>();
-    request.queryParams().forEach((name, text) ->
-        arguments.put(name, name.equals("limit") ? Value.of(Calls.number(name, text)) : Value.of(text)));
-    arguments.remove("timeout");
+    Map<String, Value> arguments = query(request);
     arguments.put("where", Value.from(request.queryParams().getAll("where")));
     answer(request, "actor_states", Arguments.named(arguments));
+  }
+
+  void entries(RoutingContext request) {
+    Map<String, Value> arguments = query(request);
+    arguments.put("actor", Value.of(request.pathParam("actor")));
+    answer(request, "actor_entries", Arguments.named(arguments));
+  }
+
+  private static Map<String, Value> query(RoutingContext request) {
+    Map<String, Value> arguments = new LinkedHashMap<>();
+    request.queryParams().forEach((name, text) -> arguments.put(name, switch (name) {
+      case "limit" -> Value.of(Calls.number(name, text));
+      case "reverse" -> text.matches("true|false") ? Value.of(text.equals("true")) : Value.of(text);
+      default -> Value.of(text);
+    }));
+    arguments.remove("timeout");
+    return arguments;
   }
 
   private void answer(RoutingContext request, String operation, Arguments arguments) {

@@ -10,6 +10,7 @@ import io.holdfast.access.UserKey;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
 import io.holdfast.client.SharedObjects;
 import io.vertx.core.http.HttpClientRequest;
@@ -19,6 +20,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +41,9 @@ class StateRoutesTest extends HttpHost {
   @BeforeAll
   void sell() {
     await(vertx().deployVerticle(Actors.of(Sale.SaleActor.class)));
+    await(vertx().deployVerticle(Actors.of(Guestbook.GuestbookActor.class)));
     objects = await(SharedObjects.connect(vertx()));
+    await(objects.actor(Guestbook.class, "1").write(1, 5, "secret"));
     Stream.of("a1", "a2", "b-secret", "c", "c-secret", "d1").forEach(key -> await(sale(key).place(key.length())));
   }
 
@@ -77,7 +81,7 @@ class StateRoutesTest extends HttpHost {
     assertThat(program.get("/api/states?prefix=sale/&where=status=1").status()).isEqualTo(400);
     assertThat(program.get("/api/states?prefix=sale/&after=9:x").message()).contains("'next'");
     assertThat(program.get("/api/states?prefix=sale/&limit=1001").message()).contains("1 to 1000");
-    assertThat(program.get("/api/states/sail%2F1/live").message()).contains("no actors of the type 'sail', but sale");
+    assertThat(program.get("/api/states/sail%2F1/live").message()).contains("type 'sail', but guestbook, sale");
     make("dict", "stock/tea");
     assertThat(program.get("/api/states/stock%2Ftea").error()).isEqualTo("WrongType");
     assertThat(program.get("/api/openapi.json").json().getJsonObject("paths").fieldNames())
@@ -102,6 +106,32 @@ class StateRoutesTest extends HttpHost {
       assertThat(ana.get("/api/states" + path).error()).isEqualTo("Denied");
     }
     assertThat(ana.post("/api/objects/sale%2Fb-secret/$state", "[{\"wait_ms\":0}]").error()).isEqualTo("Denied");
+  }
+
+  @Test
+  void entriesAreReadInPages() {
+    Program program = program();
+    String lines = "/api/states/guestbook%2F1/entries?name=lines";
+    assertThat(program.get(lines + "&reverse=true&after=4&limit=1").json().encode()).isEqualTo(
+        "{\"entries\":[{\"key\":3,\"version\":1,\"value\":{\"text\":\"secret\",\"line\":3}}],\"next\":3}");
+    Map.of("&limit=1001", "1 to 1000", "&reverse=yes", "reverse", "&from=one", "whole numbers", "&form=1", "form",
+        "&from=" + "1".repeat(1_025), "limit is 1024").forEach((wrong, says) ->
+            assertThat(program.get(lines + wrong).message()).contains(says));
+    assertThat(program.get("/api/openapi.json").json().getJsonObject("paths")
+        .getJsonObject("/api/states/{actor}/entries").encode()).contains("\"name\":\"actor\",\"in\":\"path\"");
+  }
+
+  @Test
+  void onlyWhoMayWatchAnActorGetsItsEntries() {
+    String lines = "/api/states/guestbook%2F1/entries?name=lines";
+    String read = "[{\"name\":\"lines\",\"reverse\":false,\"limit\":5,\"of_operation\":false}]";
+    String direct = "/api/objects/guestbook%2F1/$entries";
+    assertThat(program().post(direct, read).toString()).as("with the shared key").contains("secret");
+    Program ana = ana(may("guestbook/1", "write", "entries", "actor_entries", "batch"), may("guestbook/2", "*"));
+    assertThat(List.of(ana.get(lines), ana.post(direct, read), ana.post("/api/objects/guestbook%2F1/batch",
+        "[[{\"op\":\"$entries\",\"args\":" + read + "}]]"))).map(Program.Answer::error).containsOnly("Denied");
+    anaMay(may("guestbook/1", "facts"));
+    assertThat(ana.get(lines).toString()).contains("secret");
   }
 
   @Test

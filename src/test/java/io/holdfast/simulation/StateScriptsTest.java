@@ -3,11 +3,17 @@ package io.holdfast.simulation;
 import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Guestbook;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
+import io.holdfast.simulation.SimulatedHost.Deployment;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -65,6 +71,24 @@ class StateScriptsTest {
         after = page.next();
       }
       assertThat(found).containsExactlyInAnyOrderElementsOf(read);
+    });
+  }
+
+  @Test
+  void entriesAreReadThroughEachHostAlsoWhenTheirLeaderIsLost() {
+    Deployment classes = new Deployment(() -> Actors.of(Guestbook.GuestbookActor.class), List.of(Ledger.TYPE));
+    SimulatedCluster.run(Seeds.of(0), PARTITIONS, classes, cluster -> {
+      cluster.world.until("the type is known", 60_000, () -> cluster.promises.layout().spreadsActor("guestbook/0"));
+      SimulatedHost at = cluster.withoutVote();
+      cluster.world.await("a call", at.call(Caller.anonymous(), "guestbook/0", "sign", Value.of("ana")));
+      Value[] asked = {Value.of("guestbook/0"), Value.of("guests")};
+      List<Future<Value>> pages = new ArrayList<>();
+      cluster.hosts().forEach(host -> pages.add(cluster.command(host, "actor_entries", asked)));
+      cluster.world.await("the pages", Future.all(pages));
+      pages.add(cluster.command(at, "actor_entries", asked));
+      loseLeader(cluster, cluster.promises.layout().partitionOf("guestbook/0"), at);
+      assertThat(pages).map(page -> JavaValues.toJava(cluster.world.await("a page", page), EntryPage.class).entries())
+          .containsOnly(List.of(new StoredEntry(Value.of("ana"), 1, Value.of(true))));
     });
   }
 

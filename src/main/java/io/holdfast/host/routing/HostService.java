@@ -3,6 +3,7 @@ package io.holdfast.host.routing;
 import io.holdfast.access.Permission;
 import io.holdfast.actor.ActorRepair;
 import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.StateCalls.EntryRead;
 import io.holdfast.actor.StateCalls.StateMend;
 import io.holdfast.actor.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
@@ -48,6 +49,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
@@ -511,6 +513,13 @@ public final class HostService implements HostOperations {
   Future<StatePage> actorStates(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
     requireLimit(limit);
     return states.search(prefix, patterns, where, after, limit);
+  }
+
+  @Override
+  public Future<EntryPage> actorEntries(String actor, String name, Optional<Value> from, Optional<Value> through,
+      Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse, int limit) {
+    return states.entries(running, actor,
+        new EntryRead(name, from, through, before, prefix, after, reverse, limit, false));
   }
 
   @Override

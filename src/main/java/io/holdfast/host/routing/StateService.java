@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.StateCalls;
+import io.holdfast.actor.StateCalls.EntryRead;
 import io.holdfast.actor.StateCalls.StateMend;
 import io.holdfast.actor.StateCalls.StateRead;
 import io.holdfast.actor.StateSearch;
@@ -25,6 +26,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
@@ -68,12 +70,18 @@ final class StateService {
   // ---------------------------------------------------------------- one actor
 
   Future<StoredState> read(Call asked, String actor, StateRead read) {
-    return read(asked, actor, read, READS_THROUGH_FAILOVERS).map(state -> JavaValues.toJava(state, StoredState.class));
+    return read(asked, actor, StateCalls.READ, read, READS_THROUGH_FAILOVERS)
+        .map(state -> JavaValues.toJava(state, StoredState.class));
   }
 
-  private Future<Value> read(Call asked, String actor, StateRead read, int tries) {
-    return call(asked, Caller.anonymous(), actor, StateCalls.READ, read).recover(e -> !(e instanceof Unknown)
-        ? Future.failedFuture(e) : tries > 1 ? read(asked, actor, read, tries - 1)
+  Future<EntryPage> entries(Call asked, String actor, EntryRead read) {
+    return read(asked, actor, StateCalls.ENTRIES, read, READS_THROUGH_FAILOVERS)
+        .map(page -> JavaValues.toJava(page, EntryPage.class));
+  }
+
+  private Future<Value> read(Call asked, String actor, String operation, Record read, int tries) {
+    return call(asked, Caller.anonymous(), actor, operation, read).recover(e -> !(e instanceof Unknown)
+        ? Future.failedFuture(e) : tries > 1 ? read(asked, actor, operation, read, tries - 1)
         : Future.failedFuture(HoldfastException.ofCallNotMade(e)));
   }
 

@@ -11,6 +11,7 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
 import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
+import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
@@ -185,10 +186,13 @@ final class UserService implements HostOperations {
 
   @Override
   public Future<StoredState> actorState(String actor, Optional<Long> seen, Wait wait) {
-    if (!user.may(actor, HostService.typeOfActor(actor), WATCH, true)) {
-      throw user.denied(actor, WATCH);
-    }
-    return host.actorState(actor, seen, wait);
+    return host.actorState(watched(actor), seen, wait);
+  }
+
+  @Override
+  public Future<EntryPage> actorEntries(String actor, String name, Optional<Value> from, Optional<Value> through,
+      Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse, int limit) {
+    return host.actorEntries(watched(actor), name, from, through, before, prefix, after, reverse, limit);
   }
 
   /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
@@ -204,10 +208,15 @@ final class UserService implements HostOperations {
   @Override
   public Future<Void> mendState(String actor, long number, List<Value> changes, Optional<DictValue> state,
       Optional<Long> version, boolean delete) {
-    if (!user.may(permitted(actor, "mend_state"), ActorNames.type(actor), WATCH, true)) { // errors show the state
+    watched(permitted(actor, "mend_state")); // errors show the state
+    return host.mendState(actor, number, changes, state, version, delete);
+  }
+
+  private String watched(String actor) {
+    if (!user.may(actor, HostService.typeOfActor(actor), WATCH, true)) {
       throw user.denied(actor, WATCH);
     }
-    return host.mendState(actor, number, changes, state, version, delete);
+    return actor;
   }
 
   private String permitted(String actor, String operation) {
