@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Guestbook;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -114,6 +115,7 @@ class StatesPageIT {
     await(vertx.deployVerticle(Actors.of(BillActor.class).withTasks(Bank.class, () -> {
       throw new IllegalStateException("the bank is down " + MARKUP);
     })));
+    await(vertx.deployVerticle(Actors.of(Guestbook.GuestbookActor.class)));
     objects = await(SharedObjects.connect(vertx));
     address = "http://127.0.0.1:" + await(HttpEntrance.start(host,
         new HttpOptions(KEY.getBytes(StandardCharsets.UTF_8)).setAddress("127.0.0.1", 0))).port() + "/";
@@ -259,6 +261,50 @@ class StatesPageIT {
   private static void search(String conditions, String shown) {
     browser.find(".search input").sendKeys(Keys.chord(Keys.CONTROL, "a"), conditions, Keys.ENTER);
     browser.await(".search", shown);
+  }
+
+  @Test
+  void entriesAreShownAPageAtATimeAsTextAndWithExactKeys() throws IOException {
+    Guestbook book = objects.actor(Guestbook.class, "1");
+    long first = Long.MAX_VALUE - 49;
+    await(book.write(first, 50, MARKUP));
+    await(book.sign(MARKUP + "\u202e&" + "x".repeat(90)));
+    browser.open(address + "#object/guestbook%2F1");
+    browser.await(".entries", "guests: 1 entry");
+    press("lines: 50 entries", ".entries dl", MARKUP);
+    awaitKeys(first, first + 19);
+    browser.button("Next").click();
+    awaitKeys(first + 20, first + 39);
+    goTo("" + (first + 45));
+    awaitKeys(first + 45, first + 49);
+    assertThat(browser.find(".entries [disabled]").getText()).isEqualTo("Next");
+    browser.button("Previous").click();
+    awaitKeys(first + 25, first + 44);
+    assertFitsEverywhere("entries");
+    browser.button("Highest key first").click();
+    awaitKeys(first + 49, first + 30);
+    goTo("" + (first + 3));
+    awaitKeys(first + 3, first);
+    browser.button("Previous").click();
+    awaitKeys(first + 23, first + 4);
+    await(book.write(first + 5, 1, "changed"));
+    browser.await(".entries dl", "changed");
+    goTo("one");
+    browser.await(".entries .alarm", "whole numbers");
+    press("guests: 1 entry", ".entries dt", MARKUP + "\\u202e&");
+    assertFitsEverywhere("keys");
+    goTo("z");
+    browser.await(".entries", "No entry comes after");
+    press("Previous", ".entries dt", MARKUP);
+  }
+
+  private static void goTo(String key) {
+    browser.find(".entries input").sendKeys(Keys.chord(Keys.CONTROL, "a"), key, Keys.ENTER);
+  }
+
+  private static void awaitKeys(long top, long bottom) {
+    browser.await(".entries dt:first-of-type", "" + top);
+    browser.await(".entries dt:last-of-type", "" + bottom);
   }
 
   @Test

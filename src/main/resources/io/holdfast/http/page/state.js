@@ -1,5 +1,6 @@
 /** The state of one actor as it changes, and the form that edits it. */
 import { Ask } from './act.js';
+import { ActorEntries } from './entries.js';
 import { compact, cut, differences, indented, parse, readable, withChanges } from './exact.js';
 import { exactly } from './host.js';
 import { ObjectName, plain } from './names.js';
@@ -13,7 +14,7 @@ const MOST_CHANGES = 100; // that one question shows; nobody confirms what they 
 /**
  * Asks again each time that `time` changes, so a busy actor costs no more than a quiet one.
  *
- * @returns {{now: ?{number: string, version: string, state: ?Map}, problem: ?string}}
+ * @returns {{now: ?{number: string, version: string, state: ?Map, entries: ?Map}, problem: ?string}}
  */
 function useStored(name, time) {
   const [known, setKnown] = useState({});
@@ -25,8 +26,8 @@ function useStored(name, time) {
     asking.current = true;
     exactly('GET', `api/states/${encodeURIComponent(name)}`).then(text => {
       if (text !== known.text || known.problem) {
-        const { number, version, state } = Object.fromEntries(parse(text));
-        setKnown({ text, now: { number, version, state: state === 'null' ? null : state } });
+        const { number, version, state, entries } = Object.fromEntries(parse(text));
+        setKnown({ text, now: { number, version, entries, state: state === 'null' ? null : state } });
       }
     }, ({ message, status }) => setKnown({ ...known, problem: message, refused: status >= 400 && status < 500 }))
       .finally(() => {
@@ -132,5 +133,6 @@ export function ActorState({ name, time, isSure }) {
         <dt><bdi>${plain(key)}</bdi></dt><dd class="json">${cut(readable(value), LONGEST_PART)}</dd>`)}</dl>`}
       ${edits ? html`<${Editor} name=${name} now=${now} onClose=${() => setEdits(false)} />` : now?.state
         && html`<div class="acts"><button class="act" onClick=${() => setEdits(true)}>Edit</button></div>`}
-    </div>`;
+    </div>
+    ${now?.entries && html`<${ActorEntries} actor=${name} sizes=${now.entries} number=${now.number} />`}`;
 }
