@@ -64,6 +64,9 @@ export interface Holdfast extends Types {
   state<S = any>(type: string, key: string | Integer, options?: Abortable): Promise<ActorState<S | null>>;
   /** Finds actors by their states. It asks for the next page when the loop wants more. */
   states<S = any>(type: string, options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
+  /** The entries that an actor has under this name, by their keys. It asks for a page when the loop wants more. */
+  entries<V = any, K extends EntryKey = EntryKey>(type: string, key: string | Integer, name: string,
+    options?: EntryOptions): AsyncGenerator<ActorEntry<V, K>, void>;
   /**
    * Changes parts of a state without an operation. Rejects with StaleToken if the state changes meanwhile, and with
    * BadArguments if the result does not fit the class.
@@ -107,6 +110,42 @@ export interface ActorState<S = any> {
   /** Of the class that has stored it. */
   version: number;
   state: S;
+  /** How many entries it has, by their names. Absent if it has none. */
+  entries?: Record<string, number>;
+  /** Only in a queue of changes: what this change has done to the entries. */
+  changed?: ChangedEntries[];
+}
+
+export type EntryKey = string | Integer;
+
+/** One of an actor's entries, as it is stored. */
+export interface ActorEntry<V = any, K extends EntryKey = EntryKey> {
+  key: K;
+  /** Of the class that has stored it. */
+  version: number;
+  value: V;
+}
+
+/** What one operation has done to the entries of one name. */
+export interface ChangedEntries {
+  name: string;
+  /** Whether all earlier ones are gone. That comes before `put`. */
+  cleared: boolean;
+  put: ActorEntry[];
+  removed: EntryKey[];
+}
+
+export interface EntryOptions extends Abortable {
+  /** Only this key and higher ones. */
+  from?: EntryKey;
+  /** Only this key and lower ones. */
+  through?: EntryKey;
+  /** Only lower keys. */
+  before?: EntryKey;
+  /** Only keys that begin with this text. */
+  prefix?: string;
+  /** The highest key first. */
+  reverse?: boolean;
 }
 
 /** New values by their paths, such as 'address.city'. With undefined, the part is removed. */

@@ -121,6 +121,11 @@ class Holdfast {
     return this.#states.states(type, options);
   }
 
+  /** The entries that an actor has under this name, by their keys. */
+  entries(type, key, name, options) {
+    return this.#states.entries(type, key, name, options);
+  }
+
   /** Changes parts of a state without an operation. */
   mend(type, key, changes, options) {
     return this.#states.mend(type, key, changes, options);

@@ -73,6 +73,17 @@ class States {
     }
   }
 
+  async* entries(type, key, name, { from, through, before, prefix, reverse = false, signal } = {}) {
+    const actor = actorName(type, key);
+    const bounds = [from, through, before, prefix].map((bound) => bound ?? null);
+    let after = null;
+    do {
+      const page = await this.#read((host) => host.actorEntries(actor, name, ...bounds, after, reverse, PAGE), signal);
+      yield* page.entries;
+      after = page.next;
+    } while (after !== null);
+  }
+
   /** Sends only the changes: JavaScript would make an int of each float without a fraction in the rest. */
   async mend(type, key, changes, { signal } = {}) {
     const { actor, number, state } = await this.state(type, key, { signal });

@@ -1,12 +1,13 @@
 """The same as `states`, for asyncio."""
 import asyncio
-from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Type, TypeVar, Union, overload
+from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .aio_namesakes import states_or_namesake
 from .errors import HoldfastError
 from .namesakes import chosen_by
-from .state_calls import PAGE, ActorState, Change, Data, Following, Reading, Where, conditions, mending, typed
+from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
+                          mending, typed)
 from .times import Time
 
 A = TypeVar("A")
@@ -71,6 +72,20 @@ class States:
             page = await self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
             for each in page["states"]:
                 yield ActorState.of(type, each)
+
+    @chosen_by(states_or_namesake)
+    async def entries(self, type: Union[str, Type[Any]], key: Key, name: str, *, from_: Bound = None,
+                      through: Bound = None, before: Bound = None, prefix: Optional[str] = None,
+                      reverse: bool = False) -> AsyncIterator[Tuple[Any, Any]]:
+        """The entries of an actor, by their keys: `async for seat, order in m.entries(Event, "gala", "seats")`."""
+        asked, read = (actor_at(type, key).name, name, from_, through, before, prefix), entry_reader(type, name)
+        page: Data = {"next": None}
+        while True:
+            page = await self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
+            for each in page["entries"]:
+                yield read(each)
+            if page["next"] is None:
+                return
 
     @overload
     async def mend(self, type: Type[A], key: Key, change: Change[A]) -> None: ...

@@ -2,7 +2,8 @@
 import contextlib
 import re
 import time
-from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
+from typing import (Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, get_args,
+                    get_type_hints, overload)
 
 from .actor_names import Key, actor_at
 from .calls import within
@@ -12,6 +13,7 @@ from .times import Time, in_seconds
 S = TypeVar("S", covariant=True)
 T = TypeVar("T")
 Data = Dict[str, Any]
+Bound = Union[None, str, int]
 Where = Union[None, str, Mapping[str, Any], Iterable[Union[str, Tuple[str, str, Any]]]]
 Change = Union[Mapping[str, Any], Callable[[T], object]]
 
@@ -22,11 +24,16 @@ FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.05, 1.0
 
 
 class ActorState(Tuple[str, S]):
-    """A result of a search, or an item of a queue of changes. It unpacks as `key, state`."""
+    """A result of a search, or an item of a queue of changes. It unpacks as `key, state`.
+
+    `entries` says how many entries the actor has of each name. In a queue, `changed` has a dict for each name whose
+    entries have changed: {name, cleared, put: [{key, version, value}], removed: [key]}, as they are stored."""
 
     actor: str
     number: int
     version: int
+    entries: Dict[str, int]
+    changed: List[Data]
 
     @property
     def key(self) -> str:
@@ -60,11 +67,12 @@ class ActorState(Tuple[str, S]):
             state = _Unfit(str(error))
         found: "ActorState[Any]" = ActorState((item["key"], state))
         found.actor, found.number, found.version = item["actor"], item["number"], item["version"]
+        found.entries, found.changed = item.get("entries") or {}, item.get("changed") or []
         return found
 
 
 class _Unfit:
-    """Stands for a state that its class cannot take."""
+    """Stands for a state, or the value of an entry, that its class cannot take."""
 
     def __init__(self, why: str) -> None:
         self._why = why
@@ -82,6 +90,26 @@ def typed(kind: Any, stored: Mapping[str, Any]) -> Any:
         return stored["state"]
     from .actors import states
     return states.instance(kind, stored)
+
+
+def entry_reader(kind: Any, name: str) -> Callable[[Data], Tuple[Any, Any]]:
+    """Makes a key and a value of a stored entry. With a class, the value has the type that the class declares."""
+    if isinstance(kind, str):
+        return lambda stored: (stored["key"], stored["value"])
+    from .actors.values import from_state
+    declared = get_args(get_type_hints(kind).get(name))
+    if len(declared) != 2:
+        raise TypeError("%s declares no entries '%s'; give the name of an attribute that is annotated as "
+                        "holdfast.Entries[K, V]" % (kind.__name__, name))
+
+    def read(stored: Data) -> Tuple[Any, Any]:
+        try:
+            return stored["key"], from_state(stored["value"], declared[1])
+        except Exception as error:  # whatever the class of the values does; one such entry must not end the loop
+            return stored["key"], _Unfit("the entry %r of version %d does not fit %s.%s (%s); pass \"%s\" in place of "
+                                         "the class to get it as it is stored"
+                                         % (stored["key"], stored["version"], kind.__name__, name, error, kind._type))
+    return read
 
 
 def _as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:

@@ -1,11 +1,12 @@
 """The methods of a manager for the states of actors."""
 import time
-from typing import Any, Callable, Iterator, Optional, Type, TypeVar, Union, overload
+from typing import Any, Callable, Iterator, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .errors import HoldfastError
 from .namesakes import chosen_by, states_or_namesake
-from .state_calls import PAGE, ActorState, Change, Data, Following, Reading, Where, conditions, mending, typed
+from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
+                          mending, typed)
 from .times import Time
 
 A = TypeVar("A")
@@ -75,6 +76,28 @@ class States:
             while page["next"] is not None:
                 page = self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
                 yield from (ActorState.of(type, each) for each in page["states"])
+        return found()
+
+    @chosen_by(states_or_namesake)
+    def entries(self, type: Union[str, Type[Any]], key: Key, name: str, *, from_: Bound = None, through: Bound = None,
+                before: Bound = None, prefix: Optional[str] = None, reverse: bool = False) -> Iterator[Tuple[Any, Any]]:
+        """The entries that an actor has under this name, by their keys, page by page as you read:
+        `for seat, order in m.entries(Event, "gala", "seats")`. With a class, the values have their type.
+
+        @param from_: only this key and higher ones
+        @param through: only this key and lower ones
+        @param before: only lower keys
+        @param prefix: only keys that begin with this text
+        @param reverse: the highest key first"""
+        asked, read = (actor_at(type, key).name, name, from_, through, before, prefix), entry_reader(type, name)
+
+        def found() -> Iterator[Tuple[Any, Any]]:
+            page: Data = {"next": None}
+            while True:
+                page = self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
+                yield from map(read, page["entries"])
+                if page["next"] is None:
+                    return
         return found()
 
     @overload

@@ -112,6 +112,9 @@ class KitTest(unittest.TestCase):
         later = ActorState.of(Sale, dict(item, version=3))
         self.assertRaisesRegex(TypeError, "version 3", getattr, later.state, "count")
         self.assertRaisesRegex(TypeError, "no change of", ActorState.of, "cart", item)
+        changed = [{"name": "lines", "cleared": False, "put": [], "removed": [7]}]
+        change = ActorState.of(Sale, dict(item, entries={"lines": 2}, changed=changed))
+        self.assertEqual([({"lines": 2}, changed), ({}, [])], [(one.entries, one.changed) for one in (change, later)])
 
 
 @starts_hosts
@@ -201,6 +204,16 @@ class HostTest(unittest.TestCase):
             self.assertEqual(3, next(self.m.states(Sale)).state.count)
         with mock.patch.object(type(self.m.host), "_call", side_effect=lost):
             self.assertRaises(holdfast.Timeout, self.m.until, Sale, 1, bool, 0)
+
+    def test_entries_go_on_after_a_failover_and_after_the_key_0(self) -> None:
+        def page(key: int, then: Optional[int]) -> Dict[str, Any]:
+            return {"entries": [{"key": key, "version": 1, "value": "v"}], "next": then}
+
+        self.m.state("python_sale", 1)  # now the manager knows the type
+        answers = [page(0, 0), holdfast.Unavailable("no leader"), page(-1, None)]
+        with mock.patch.object(type(self.m.host), "_call", side_effect=answers) as asked:
+            self.assertEqual({0: "v", -1: "v"}, dict(self.m.entries("python_sale", 1, "lines", before=5, reverse=True)))
+        asked.assert_called_with("actor_entries", "python_sale/1", "lines", None, None, 5, None, 0, True, 1000)
 
     def test_a_follower_ends_with_its_manager(self) -> None:
         with holdfast.Manager(*self.at) as other:

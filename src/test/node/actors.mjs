@@ -1,4 +1,4 @@
-// Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|states|removal
+// Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|states|entries|removal
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { HoldfastError, connect } from '../../../clients/node/index.js';
@@ -61,6 +61,19 @@ async function states() {
   await ended;
 }
 
+/** The guestbook 1 has the lines -999 to 1500, and the guests "ana" and "bo". */
+async function entries() {
+  const keysOf = async (name, options) => {
+    const keys = [];
+    for await (const { key } of holdfast.entries('guestbook', 1, name, options)) keys.push(key);
+    return keys;
+  };
+  assert.deepEqual((await holdfast.state('guestbook', 1)).entries, { guests: 2, lines: 2500 });
+  assert.deepEqual(await keysOf('lines'), Array.from({ length: 2500 }, (_, at) => at - 999)); // a page ends with 0
+  assert.deepEqual(await keysOf('lines', { from: 0, through: 5, before: 3, reverse: true }), [2, 1, 0]);
+  assert.deepEqual(await keysOf('guests', { prefix: 'b' }), ['bo']);
+}
+
 /** The test deletes the cart, waits for its removal, and adds milk to the next one. */
 async function removal() {
   const cart = holdfast.actor('cart', 'removed');
@@ -78,5 +91,5 @@ async function removal() {
   assert.deepEqual(await cart.items(), { milk: 1 });
 }
 
-await { calls, states, removal }[part]();
+await { calls, states, entries, removal }[part]();
 await holdfast.close();

@@ -3,7 +3,6 @@ package io.holdfast.client;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.StatePage;
-import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -25,21 +24,16 @@ import java.util.stream.Collectors;
  * @param <S> the class of the states
  */
 public final class ActorSearch<S> extends StateStream<S> {
-  private final Shared client;
-  private final ContextInternal context;
-  private final Pages pages;
-  private final Class<S> type;
+  private final Pages<S> pages;
 
-  private static final class Pages implements StateSource {
-    private static final int PAGE = 1_000;
-    /** About ten seconds of pauses. The host itself waits for a leader. */
-    private static final int RETRIES = 10;
-
+  private static final class Pages<S> implements PageSource<ActorState<S>> {
+    private final Class<S> type;
     private final String prefix;
     private final List<Value> where;
     private Optional<String> after = Optional.of("");
 
-    Pages(String prefix, List<Value> where) {
+    Pages(Class<S> type, String prefix, List<Value> where) {
+      this.type = type;
       this.prefix = prefix;
       this.where = where;
     }
@@ -56,28 +50,20 @@ public final class ActorSearch<S> extends StateStream<S> {
     }
 
     @Override
-    public List<StoredState> take(Value answer) {
+    public List<ActorState<S>> take(Value answer) {
       StatePage page = JavaValues.toJava(answer, StatePage.class);
       after = page.next();
-      return page.states();
-    }
-
-    @Override
-    public int retries() {
-      return RETRIES;
+      return page.states().stream().map(stored -> ActorState.of(stored, type)).toList();
     }
   }
 
   ActorSearch(Shared client, ContextInternal context, String prefix, Class<S> type) {
-    this(client, context, new Pages(prefix, List.of()), type);
+    this(client, context, new Pages<>(type, prefix, List.of()));
   }
 
-  private ActorSearch(Shared client, ContextInternal context, Pages pages, Class<S> type) {
-    super(client, context, pages, type, null);
-    this.client = client;
-    this.context = context;
+  private ActorSearch(Shared client, ContextInternal context, Pages<S> pages) {
+    super(client, context, pages, null);
     this.pages = pages;
-    this.type = type;
   }
 
   /** Returns a search that also wants this part of the state to equal the value. */
@@ -104,12 +90,12 @@ public final class ActorSearch<S> extends StateStream<S> {
   private ActorSearch<S> with(Value condition) {
     List<Value> all = new ArrayList<>(pages.where);
     all.add(condition);
-    return new ActorSearch<>(client, context, new Pages(pages.prefix, all), type);
+    return new ActorSearch<>(client, context, new Pages<>(pages.type, pages.prefix, all));
   }
 
   /** Runs the search anew, and collects all that it finds in memory. */
   public Future<List<ActorState<S>>> toList() {
-    return CallFutures.of(new ActorSearch<>(client, context, new Pages(pages.prefix, pages.where), type)
+    return CallFutures.of(new ActorSearch<>(client, context, new Pages<>(pages.type, pages.prefix, pages.where))
         .collect(Collectors.toList()));
   }
 }

@@ -2,10 +2,12 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The state of an actor, as it was committed. It is converted only when {@link #state} is called, so a state that does
@@ -17,9 +19,14 @@ public final class ActorState<S> {
   private final StoredState stored;
   private final Class<S> type;
 
-  ActorState(StoredState stored, Class<S> type) {
+  private ActorState(StoredState stored, Class<S> type) {
     this.stored = stored;
     this.type = type;
+  }
+
+  /** Reads an item of the queue that a class names in {@code ChangesTo}. */
+  public static <S> ActorState<S> of(StoredState item, Class<S> type) {
+    return new ActorState<>(item, type);
   }
 
   /** The key of the actor. */
@@ -55,6 +62,16 @@ public final class ActorState<S> {
       throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "
           + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or as a Map", List.of(parts), "");
     }
+  }
+
+  /** How many entries the actor has, by their names. A name without entries is left out. */
+  public Map<String, Long> entries() {
+    return stored.entries().orElse(Map.of());
+  }
+
+  /** What this change has done to the entries. Only the items of the queue of {@code ChangesTo} have that. */
+  public List<ChangedEntries> changed() {
+    return stored.changed().orElse(List.of());
   }
 
   /** All of this as data. */

@@ -556,6 +556,17 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   /**
+   * Reads the committed entries that an actor has under this name, page by page. It waits for no running operation.
+   *
+   * @param actor as for {@link #state}
+   * @param keys {@code String}, {@code Long} or {@code Integer}; {@code Object} takes any
+   * @param values their class; {@code Object} or {@code Value} take any
+   */
+  public <K, V> EntryStream<K, V> entries(Object actor, String name, Class<K> keys, Class<V> values) {
+    return states.entries(actor, name, keys, values);
+  }
+
+  /**
    * Gives the state of an actor now, and after its changes, until the stream is closed. It always gives the latest
    * state, so it skips those that were replaced before it asked again. The parameters are those of {@link #state}.
    */

@@ -18,6 +18,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -30,15 +31,17 @@ final class StateClient {
 
   private final Vertx vertx;
   private final HostOperations host;
-  private final StateStream.Shared streams;
+  private final PagedStream.Shared streams;
 
   /** The states of one actor. */
-  private static final class Following implements StateStream.StateSource {
+  private static final class Following<S> implements PagedStream.PageSource<ActorState<S>> {
     private final String actor;
+    private final Class<S> type;
     private Value seen = Value.none();
 
-    Following(String actor) {
+    Following(String actor, Class<S> type) {
       this.actor = actor;
+      this.type = type;
     }
 
     @Override
@@ -52,11 +55,11 @@ final class StateClient {
     }
 
     @Override
-    public List<StoredState> take(Value answer) {
+    public List<ActorState<S>> take(Value answer) {
       StoredState state = JavaValues.toJava(answer, StoredState.class);
       Value before = seen;
       seen = Value.of(state.number());
-      return seen.equals(before) ? List.of() : List.of(state);
+      return seen.equals(before) ? List.of() : List.of(ActorState.of(state, type));
     }
 
     @Override
@@ -68,7 +71,7 @@ final class StateClient {
   StateClient(Vertx vertx, CallMaker calls, HostOperations host) {
     this.vertx = vertx;
     this.host = host;
-    streams = new StateStream.Shared(calls, ConcurrentHashMap.newKeySet());
+    streams = new PagedStream.Shared(calls, ConcurrentHashMap.newKeySet());
   }
 
   /** @param actor its proxy or its name */
@@ -99,15 +102,20 @@ final class StateClient {
 
   <S> Future<ActorState<S>> read(Object actor, Class<S> type) {
     return CallFutures.map(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none()),
-        stored -> new ActorState<>(stored, type));
+        stored -> ActorState.of(stored, type));
   }
 
   <S> ActorSearch<S> search(String prefix, Class<S> type) {
     return new ActorSearch<>(streams, context(), prefix, type);
   }
 
+  <K, V> EntryStream<K, V> entries(Object actor, String name, Class<K> keys, Class<V> values) {
+    return new EntryStream<>(streams, context(), termsOf(actor).cancel(), keys, values,
+        Map.of("actor", Value.of(nameOf(actor)), "name", Value.of(name)));
+  }
+
   <S> StateStream<S> follow(Object actor, Class<S> type) {
-    return new StateStream<>(streams, context(), new Following(nameOf(actor)), type, termsOf(actor).cancel());
+    return new StateStream<>(streams, context(), new Following<>(nameOf(actor), type), termsOf(actor).cancel());
   }
 
   <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {

@@ -3,11 +3,13 @@ package io.holdfast.cli;
 import static io.holdfast.cli.ServedShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,38 @@ class StateCommandIT {
       refused(host, 1, "mending makes none", "sale/1", "--set", "count=1");
       assertThat(host.stop().err()).filteredOn(line -> line.contains("called mend_state on 'sale/1'")).hasSize(2);
     }
+  }
+
+  @Test
+  void entriesAreCountedPrintedAndDeleted(@TempDir Path directory) throws Exception {
+    try (ServedShop host = ServedShop.start(directory, "--actors", Guestbook.GuestbookActor.class.getName(),
+        "--python", "off", "--http", "off")) {
+      host.call("guestbook/1", "write", "--", "-999", "2500", "hello");
+      host.call("guestbook/1", "sign", "ana");
+      host.call("guestbook/1", "sign", "bo");
+      HoldfastProcess.Ended shown = succeeded(host.run("state", "guestbook/1"));
+      assertThat(shown.out()).containsExactly("{\"title\":\"Welcome\"}");
+      assertThat(String.join(" ", shown.err())).contains("guests (2), lines (2500)");
+      assertThat(keys(host, "lines")).hasSize(2_500);
+      assertThat(keys(host, "lines", "--before", "10", "--reverse", "--limit", "2")).containsExactly(9, 8);
+      assertThat(keys(host, "lines", "--from", "-1", "--through", "1")).containsExactly(-1, 0, 1);
+      assertThat(keys(host, "lines", "--key", "7")).containsExactly(7);
+      assertThat(keys(host, "guests", "--prefix", "b")).containsExactly("bo");
+      try (HoldfastProcess node = host.node("entries")) {
+        succeeded(node.ended());
+      }
+
+      refused(host, 1, "that it has: guests (2), lines (2500)", "guestbook/1", "--entries", "line");
+      refused(host, 2, "give --entries NAME", "guestbook/1", "--key", "7", "--delete");
+      refused(host, 2, "only reads", "guestbook/1", "--entries", "lines", "--delete");
+      assertThat(succeeded(host.run("state", "guestbook/1", "--delete")).out().get(0)).contains("and its entries");
+      refused(host, 1, "none at all", "guestbook/1", "--entries", "lines");
+    }
+  }
+
+  private static List<Object> keys(ServedShop host, String... entries) throws Exception {
+    return succeeded(host.run("state", Stream.concat(Stream.of("guestbook/1", "--entries"), Stream.of(entries))
+        .toArray(String[]::new))).out().stream().map(line -> new JsonObject(line).getValue("key")).toList();
   }
 
   private static void refused(ServedShop host, int code, String says, String... arguments) throws Exception {

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Guestbook;
+import io.holdfast.actor.Guestbook.Cover;
+import io.holdfast.actor.Guestbook.Greeting;
 import io.holdfast.actor.Sale;
 import io.holdfast.actor.Sale.Sold;
 import io.holdfast.actor.Sale.Stage;
+import io.holdfast.client.ActorEntry;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
+import io.holdfast.client.EntryStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -20,15 +25,22 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateModel;
+import io.holdfast.overview.ChangedEntries;
+import io.holdfast.overview.StoredState;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +114,55 @@ class HostedStatesTest {
     await(sale.end());
     kept.eventually("the deletion", () -> !seen.get(seen.size() - 1).exists());
     states.close();
+  }
+
+  private Guestbook guestbook() {
+    await(kept.host().vertx().deployVerticle(Actors.of(Guestbook.FedGuestbookActor.class)));
+    return objects.actor(Guestbook.class, "1");
+  }
+
+  private static <K> List<K> keys(EntryStream<K, ?> entries) {
+    return await(entries.collect(Collectors.mapping(ActorEntry::key, Collectors.toList())));
+  }
+
+  @Test
+  void entriesAreReadPageByPageInBothDirectionsAndWithinBounds() {
+    Guestbook book = guestbook();
+    await(book.write(-999, 2_500, "hello"));
+    List.of("ana", "bea", "bo").forEach(guest -> await(book.sign(guest)));
+    assertThat(await(objects.state(book, Cover.class)).entries()).isEqualTo(Map.of("lines", 2_500L, "guests", 3L));
+    EntryStream<Long, Greeting> lines = objects.entries(book, "lines", Long.class, Greeting.class);
+    assertThat(keys(lines.descending().before(1_400L)))
+        .isEqualTo(LongStream.iterate(1_399, key -> key >= -999, key -> key - 1).boxed().toList());
+    assertThat(await(lines.from(7L).through(7L).collect(Collectors.toList()))).map(ActorEntry::value)
+        .containsExactly(new Greeting("hello", 7));
+    assertThat(keys(lines)).hasSize(2_500).isSorted();
+    assertThat(keys(objects.entries(book, "guests", String.class, Object.class).startingWith("b")))
+        .containsExactly("bea", "bo");
+    ActorEntry<Long, Sold> unfit = await(objects.entries(book, "guests", Long.class, Sold.class)
+        .collect(Collectors.toList())).get(0);
+    assertThatThrownBy(unfit::value).isInstanceOf(Failed.class).hasMessageContaining("value of the entry \"ana\"");
+  }
+
+  @Test
+  void aChangeOfEntriesAloneWakesFollowersAndGoesToTheQueue() {
+    Guestbook book = guestbook();
+    await(book.sign("ana"));
+    await(book.sign("bo"));
+    List<ActorState<Cover>> seen = new CopyOnWriteArrayList<>();
+    StateStream<Cover> covers = objects.follow(book, Cover.class).handler(seen::add);
+    AtomicInteger looks = new AtomicInteger();
+    Future<Cover> again = objects.until(book, Cover.class, cover -> looks.incrementAndGet() == 2);
+    kept.eventually("the first state", () -> seen.size() == 1 && looks.get() == 1);
+    await(book.write(1, 2, "hello"));
+    await(again);
+    kept.eventually("the lines", () -> seen.get(seen.size() - 1).entries().containsKey("lines"));
+    covers.close();
+    await(book.expel("ana"));
+    SharedQueue<StoredState> queue = objects.queue(Guestbook.CHANGES, StoredState.class);
+    assertThat(IntStream.range(0, 4).mapToObj(each -> ActorState.of(await(queue.get()), Cover.class).changed()))
+        .last().isEqualTo(List.of(new ChangedEntries("guests", false, List.of(), List.of(Value.of("ana"))),
+            new ChangedEntries("lines", true, List.of(), List.of())));
   }
 
   @Test

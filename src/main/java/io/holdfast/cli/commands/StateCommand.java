@@ -8,6 +8,8 @@ import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
+import io.holdfast.client.EntryStream;
+import io.holdfast.client.PagedStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -19,9 +21,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
@@ -33,17 +37,18 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show, mend or follow the state of an actor, or find actors by their states.",
       "One state is printed as JSON; --json adds its number and version. A search and --follow print a line of that "
-          + "for each state. The host logs who mends."
+          + "for each state, and --entries one for each entry. The host logs who mends."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast state order/42",
       "  holdfast state order/42 --set status=CANCELLED --set address.zip=01234",
       "  holdfast state order/42 --follow",
+      "  holdfast state room/lobby --entries posts --reverse --limit 20",
       "  holdfast state order/ --where status=PAYING --where 'placed<2026-12-01T10:00Z'",
       "",
-      "Exit codes: 0 success, even if a search finds nothing; 1 the actor has no state, or the host refused; 2 bad "
-          + "usage; 3 no connection, or access denied."
+      "Exit codes: 0 success, even if a search finds nothing; 1 the actor has no state or no such entries, or the "
+          + "host refused; 2 bad usage; 3 no connection, or access denied."
     })
 @ApiStatus.Internal
 public final class StateCommand implements CliCommand {
@@ -60,11 +65,32 @@ public final class StateCommand implements CliCommand {
       description = "Find only states for which this holds: a component, one of = != < <= > >=, and a value.")
   private List<String> where = new ArrayList<>();
 
-  @Option(names = "--limit", paramLabel = "N", description = "End a search or --follow after so many states.")
+  @Option(names = "--limit", paramLabel = "N", description = "End a search, --follow or --entries after so many lines.")
   private Long limit;
 
   @Option(names = "--follow", description = "Print the state now, and after its changes, until Ctrl-C.")
   private boolean follow;
+
+  @Option(names = "--entries", paramLabel = "NAME", description = "Print the actor's entries of this name, by key.")
+  private String entries;
+
+  @Option(names = "--key", paramLabel = "KEY", description = "Only the entry with this key.")
+  private String key;
+
+  @Option(names = "--from", paramLabel = "KEY", description = "Only entries with this key and higher ones.")
+  private String from;
+
+  @Option(names = "--through", paramLabel = "KEY", description = "Only entries with this key and lower ones.")
+  private String through;
+
+  @Option(names = "--before", paramLabel = "KEY", description = "Only entries with lower keys.")
+  private String before;
+
+  @Option(names = "--prefix", paramLabel = "TEXT", description = "Only entries whose keys begin with this text.")
+  private String prefix;
+
+  @Option(names = "--reverse", description = "Print the entry with the highest key first.")
+  private boolean reverse;
 
   @Option(names = "--set", paramLabel = "PATH=VALUE",
       description = "Change a part of the state. The value is a word, or JSON.")
@@ -80,7 +106,8 @@ public final class StateCommand implements CliCommand {
       description = "The version of the class whose form the mended state has (default: the stored one).")
   private Long version;
 
-  @Option(names = "--delete", description = "Delete the state and the reminders, as the actor's delete() does.")
+  @Option(names = "--delete",
+      description = "Delete the state, all entries and the reminders, as the actor's delete() does.")
   private boolean delete;
 
   @Option(names = "--if-number", paramLabel = "N",
@@ -92,7 +119,16 @@ public final class StateCommand implements CliCommand {
     boolean searches = actors.indexOf('/') < 0 || actors.indexOf('/') == actors.length() - 1;
     boolean changes = !set.isEmpty() || !unset.isEmpty() || replace != null || version != null;
     boolean mends = changes || delete;
-    if (searches && (mends || follow)) {
+    boolean bounds = Stream.of(from, through, before, prefix).anyMatch(Objects::nonNull);
+    if (entries == null && (bounds || key != null || reverse)) {
+      throw new UsageException("--key, --from, --through, --before, --prefix and --reverse choose among entries; give "
+          + "--entries NAME as well");
+    } else if (entries != null && (searches || mends || follow)) {
+      throw new UsageException("--entries only reads those of one actor; give TYPE/KEY, and no change, --delete or "
+          + "--follow");
+    } else if (key != null && bounds) {
+      throw new UsageException("--key chooses one entry; leave out --from, --through, --before and --prefix");
+    } else if (searches && (mends || follow)) {
       throw UsageException.of("ACTORS", actors, "only one actor can be mended or followed; give TYPE/KEY");
     } else if (!searches && !where.isEmpty()) {
       throw UsageException.of("ACTORS", actors, "--where searches a type; give TYPE/");
@@ -100,12 +136,13 @@ public final class StateCommand implements CliCommand {
       throw new UsageException("--follow, --delete and changes exclude each other; give one of them");
     } else if (number != null && !mends) {
       throw new UsageException("--if-number goes with a change or --delete; leave it out");
-    } else if (limit != null && (limit < 1 || !searches && !follow)) {
-      throw UsageException.of("--limit", limit, "give 1 or more, with a search or --follow");
+    } else if (limit != null && (limit < 1 || !searches && !follow && entries == null)) {
+      throw UsageException.of("--limit", limit, "give 1 or more, with a search, --follow or --entries");
     }
     Optional<DictValue> whole = Optional.ofNullable(replace).map(StateCommand::whole);
     return client.converse(terminal, objects -> searches ? print(terminal, search(objects))
         : read(objects).compose(now -> follow ? follow(terminal, objects)
+            : entries != null ? entries(terminal, objects, now)
             : mends ? mend(terminal, objects, now, whole) : Future.succeededFuture(show(terminal, now))));
   }
 
@@ -138,6 +175,23 @@ public final class StateCommand implements CliCommand {
     return print(terminal, states);
   }
 
+  /** The host cannot tell a misspelled name from one whose entries are all removed, so it refuses neither. */
+  private Future<Integer> entries(Terminal terminal, SharedObjects objects, ActorState<DictValue> now) {
+    if (!now.entries().containsKey(entries)) {
+      throw new NoSuchObject("'" + actors + "' has no entries named '" + entries + "'; " + (now.entries().isEmpty()
+          ? "it has none at all, so check the key" : "give one of those that it has: " + sizes(now)));
+    }
+    // A bound that is null is none. The host reads text as a number where the keys are numbers.
+    EntryStream<Object, Value> found = objects.entries(actors, entries, Object.class, Value.class)
+        .from(key == null ? from : key).through(key == null ? through : key).before(before).startingWith(prefix);
+    return print(terminal, reverse ? found.descending() : found);
+  }
+
+  private static String sizes(ActorState<DictValue> now) {
+    return now.entries().entrySet().stream().map(one -> one.getKey() + " (" + one.getValue() + ")")
+        .collect(Collectors.joining(", "));
+  }
+
   private Future<Integer> mend(Terminal terminal, SharedObjects objects, ActorState<DictValue> now,
       Optional<DictValue> whole) {
     List<Value> changes = Stream.concat(unset.stream().map(path -> Value.list(Value.of(path))),
@@ -145,7 +199,8 @@ public final class StateCommand implements CliCommand {
     return objects.host().mendState(actors, number == null ? now.number() : number, changes, whole,
         Optional.ofNullable(version), delete).compose(mended -> read(objects)).map(after -> {
           if (!after.exists() && !client.json()) {
-            terminal.out().println("Deleted the state of " + actors + ".");
+            terminal.out().println("Deleted the state of " + actors
+                + (now.entries().isEmpty() ? "." : ", and its entries: " + Terminal.oneLine(sizes(now)) + "."));
           } else {
             println(terminal, client.json() ? after.toString() : ValueJson.toText(after.state()));
           }
@@ -159,16 +214,19 @@ public final class StateCommand implements CliCommand {
           + "key");
     }
     println(terminal, client.json() ? now.toString() : ValueJson.toText(now.state()));
+    if (!client.json() && !now.entries().isEmpty()) { // not in the output, which programs read as the state
+      terminal.say("it also has entries: " + Terminal.oneLine(sizes(now)) + "; see them with --entries NAME");
+    }
     return ExitCode.OK;
   }
 
-  private Future<Integer> print(Terminal terminal, StateStream<DictValue> states) {
+  private Future<Integer> print(Terminal terminal, PagedStream<?, ?> items) {
     Promise<Integer> over = Promise.promise();
     long[] left = {limit == null ? Long.MAX_VALUE : limit};
-    states.exceptionHandler(over::tryFail).endHandler(end -> over.tryComplete(ExitCode.OK)).handler(state -> {
-      println(terminal, state.toString());
+    items.exceptionHandler(over::tryFail).endHandler(end -> over.tryComplete(ExitCode.OK)).handler(item -> {
+      println(terminal, item.toString());
       if (--left[0] == 0 || terminal.out().checkError()) { // the reader has exited: jq, head
-        states.close();
+        items.close();
       }
     });
     return over.future();

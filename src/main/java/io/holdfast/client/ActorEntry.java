@@ -1,0 +1,66 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.StoredEntry;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.util.List;
+
+/**
+ * One of an actor's entries, as it was committed. Its key and its value are converted only when they are asked for, so
+ * an entry that does not fit ends no stream.
+ *
+ * @param <K> the class of the key
+ * @param <V> the class of the value
+ */
+public final class ActorEntry<K, V> {
+  private final StoredEntry stored;
+  private final Class<K> keys;
+  private final Class<V> values;
+
+  ActorEntry(StoredEntry stored, Class<K> keys, Class<V> values) {
+    this.stored = stored;
+    this.keys = keys;
+    this.values = values;
+  }
+
+  /**
+   * The key.
+   *
+   * @throws Failed if it does not fit the class
+   */
+  public K key() {
+    return as(keys, stored.key(), "key");
+  }
+
+  /**
+   * The value. One that an earlier version of the class has stored is not upgraded.
+   *
+   * @throws Failed if it does not fit the class. {@link #stored} has it in any case
+   */
+  public V value() {
+    return as(values, stored.value(), "value");
+  }
+
+  private <T> T as(Class<T> type, Value part, String what) {
+    try {
+      return JavaValues.toJava(part, type);
+    } catch (IllegalArgumentException e) {
+      throw new Failed("TypeError", "the " + what + " of the entry " + ValueJson.toText(stored.key()) + ", of version "
+          + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored()",
+          List.of(part), "");
+    }
+  }
+
+  /** All of this as data, with the version of the class that has stored it. */
+  public StoredEntry stored() {
+    return stored;
+  }
+
+  /** All of this as one line of JSON. */
+  @Override
+  public String toString() {
+    return ValueJson.toText(JavaValues.toValue(stored));
+  }
+}

@@ -1,0 +1,226 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
+import io.holdfast.value.Value;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.streams.ReadStream;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * States or entries of actors, as they are read from the host. The stream asks for more only when its handler has taken
+ * the earlier ones, so one that is paused costs nothing.
+ *
+ * <p>It goes on through lost connections and changes of the leader. After any other failure it calls the exception
+ * handler, and no handler again. Handlers run on the context on which the stream was made; if there was none, on an
+ * event loop. The methods may be called from any thread.
+ *
+ * @param <T> the items
+ * @param <S> the class of the stream itself
+ */
+public abstract class PagedStream<T, S extends PagedStream<T, S>> implements ReadStream<T> {
+  static final int PAGE = 1_000;
+  /** About ten seconds of pauses. The host itself waits for a leader. */
+  private static final int RETRIES = 10;
+  private static final long FIRST_RETRY_MS = 50;
+  private static final long LONGEST_RETRY_MS = 2_000;
+
+  /** The calls of the host that give the items. Used on the context. */
+  interface PageSource<T> {
+    String operation();
+
+    /** Of the next call; null if there are no more items. */
+    Arguments next();
+
+    /** The new items in its answer. */
+    List<T> take(Value answer);
+
+    /** How often in a row a call may fail for a passing reason. */
+    default int retries() {
+      return RETRIES;
+    }
+  }
+
+  /** What the streams of one client share. @param open those that wait for an answer */
+  record Shared(CallMaker calls, Set<PagedStream<?, ?>> open) {
+  }
+
+  final Shared client;
+  final ContextInternal context;
+  private final PageSource<T> source;
+  final CancelSignal cancel; // null for none
+
+  // on the context
+  private final ArrayDeque<T> items = new ArrayDeque<>();
+  private Handler<T> handler;
+  private Handler<Throwable> exceptionHandler;
+  private Handler<Void> endHandler;
+  private long demand = Long.MAX_VALUE;
+  private ClientCall asking; // null while nothing is asked
+  private boolean isBusy; // it tells the handler, or pauses after a failure
+  private int failures; // in a row
+  private boolean hasEnded;
+  private Throwable failure; // null unless that has ended it
+
+  PagedStream(Shared client, ContextInternal context, PageSource<T> source, CancelSignal cancel) {
+    this.client = client;
+    this.context = context;
+    this.source = source;
+    this.cancel = cancel;
+  }
+
+  /** Ends the stream. The end handler is called, then no handler again. */
+  public final void close() {
+    run(() -> end(null));
+  }
+
+  void fail(HoldfastException reason) {
+    run(() -> end(reason));
+  }
+
+  /** The stream begins when it has this handler. */
+  @Override
+  public final S handler(Handler<T> next) {
+    return run(() -> {
+      handler = next;
+      tell();
+    });
+  }
+
+  /** Also called if the stream has failed already. */
+  @Override
+  public final S exceptionHandler(Handler<Throwable> next) {
+    return run(() -> {
+      exceptionHandler = next;
+      if (failure != null && next != null) {
+        context.dispatch(failure, next);
+      }
+    });
+  }
+
+  /** Also called if the stream has ended already. */
+  @Override
+  public final S endHandler(Handler<Void> next) {
+    return run(() -> {
+      endHandler = next;
+      if (hasEnded && failure == null && next != null) {
+        context.dispatch(null, next);
+      }
+    });
+  }
+
+  @Override
+  public final S pause() {
+    return run(() -> demand = 0);
+  }
+
+  @Override
+  public final S resume() {
+    return fetch(Long.MAX_VALUE);
+  }
+
+  @Override
+  public final S fetch(long amount) {
+    if (amount < 0) {
+      throw new IllegalArgumentException("fetch takes the number of further items, which cannot be " + amount);
+    }
+    return run(() -> {
+      demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount;
+      tell();
+    });
+  }
+
+  @SuppressWarnings("unchecked") // each subclass names itself
+  private S run(Runnable task) {
+    if (context.inThread()) {
+      task.run();
+    } else {
+      context.runOnContext(there -> task.run());
+    }
+    return (S) this;
+  }
+
+  private void tell() {
+    if (isBusy) {
+      return;
+    }
+    isBusy = true;
+    while (demand > 0 && handler != null && !items.isEmpty()) {
+      demand -= demand < Long.MAX_VALUE ? 1 : 0;
+      context.dispatch(items.poll(), handler);
+    }
+    isBusy = false;
+    if (handler != null && !hasEnded && items.isEmpty() && asking == null) {
+      Arguments next = source.next();
+      if (next == null) {
+        end(null);
+      } else if (demand > 0) {
+        ask(next);
+      }
+    }
+  }
+
+  private void ask(Arguments arguments) {
+    Promise<Object> answer = context.promise();
+    ClientCall call = client.calls.newCall(CallTarget.of(""), source.operation(), arguments, answer);
+    asking = call;
+    client.open.add(this);
+    answer.future().onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
+      client.open.remove(this);
+      if (cancel != null) {
+        cancel.remove(call);
+      }
+      asking = null;
+      if (!hasEnded && done.succeeded()) {
+        failures = 0;
+        items.addAll(source.take((Value) done.result()));
+        tell();
+      } else if (!hasEnded) {
+        failed(done.cause());
+      }
+    }));
+    if (cancel != null) {
+      cancel.add(call);
+    }
+    client.calls.send(call);
+  }
+
+  private void failed(Throwable why) {
+    boolean isPassing = why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout;
+    if (!isPassing || !client.calls.mayReconnect() || failures >= source.retries()) {
+      end(why);
+      return;
+    }
+    isBusy = true;
+    context.setTimer(Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS << Math.min(failures++, Byte.SIZE)), again -> {
+      isBusy = false;
+      tell();
+    });
+  }
+
+  /** @param why null if it is complete, or was closed */
+  private void end(Throwable why) {
+    if (hasEnded) {
+      return;
+    }
+    hasEnded = true;
+    failure = why;
+    items.clear();
+    if (asking != null) {
+      asking.cancel();
+    }
+    if (why != null) {
+      context.dispatch(why, exceptionHandler != null ? exceptionHandler : context::reportException);
+    } else if (endHandler != null) {
+      context.dispatch(null, endHandler);
+    }
+  }
+}
