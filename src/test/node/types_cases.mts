@@ -59,6 +59,9 @@ interface Order { status: 'paying' | 'paid'; total: number }
 // @ts-expect-error: it may have no state
 (await holdfast.state<Order>('order', 42)).state.total.toFixed();
 for await (const { state } of holdfast.states<Order>('order', { where: [['total', '>=', 100]] })) state.total.toFixed();
+for await (const { key, value } of holdfast.entries<string, number>('event', 'gala', 'seats', { from: 100 })) {
+  value.padEnd(key + 1);
+}
 for await (const { state } of holdfast.follow<Order>('order', 42)) state?.total.toFixed();
 (await holdfast.until<Order>('order', 42, (order) => order.status === 'paid')).total.toFixed();
 await holdfast.mend<Order>('order', 42, (order) => ({ total: order.total + 1, 'address.city': 'Ulm' }));

@@ -295,8 +295,8 @@ public interface HostOperations {
 
   @Operation("Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of "
       + "'changes' is text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' "
-      + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state, the "
-      + "entries and the reminders. Fails with BadArguments if the result does not fit the class, and with "
+      + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state, "
+      + "the entries and the reminders. Fails with BadArguments if the result does not fit the class, and with "
       + "NoSuchObject if the actor has no state. A user needs the permission for it on the actor's name.")
   Future<Void> mendState(String actor, long number, @Default("[]") List<Value> changes,
       @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,

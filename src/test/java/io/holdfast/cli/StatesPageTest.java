@@ -17,7 +17,7 @@ class StatesPageTest {
     List<String> blocks = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL)
         .matcher(Files.readString(Path.of("docs/states.md"))).results().map(block -> block.group(1))
         .filter(block -> !block.contains("…")).toList();
-    assertThat(blocks).hasSize(5).allMatch(block -> block.lines().count() < 5);
+    assertThat(blocks).hasSize(6).allMatch(block -> block.lines().count() < 5);
     SourceCode.compile(classes, "orders.Order", Files.readString(Path.of("examples/orders-in-sql/orders/Order.java")));
     SourceCode.compile(classes, "orders.Guide", """
         package orders;
