@@ -2,8 +2,7 @@
 import contextlib
 import re
 import time
-from typing import (Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, get_args,
-                    get_type_hints, overload)
+from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .calls import within
@@ -93,22 +92,20 @@ def typed(kind: Any, stored: Mapping[str, Any]) -> Any:
 
 
 def entry_reader(kind: Any, name: str) -> Callable[[Data], Tuple[Any, Any]]:
-    """Makes a key and a value of a stored entry. With a class, the value has the type that the class declares."""
+    """Makes a key and a value of a stored entry. With a class, the value has its type, and is upgraded."""
     if isinstance(kind, str):
         return lambda stored: (stored["key"], stored["value"])
-    from .actors.values import from_state
-    declared = get_args(get_type_hints(kind).get(name))
-    if len(declared) != 2:
-        raise TypeError("%s declares no entries '%s'; give the name of an attribute that is annotated as "
-                        "holdfast.Entries[K, V]" % (kind.__name__, name))
+    from .actors.entries import declared
+    forms = declared(kind)
+    if name not in forms:
+        raise TypeError("%s declares no entries '%s'; it has %s" % (kind.__name__, name, ", ".join(forms) or "none"))
 
     def read(stored: Data) -> Tuple[Any, Any]:
         try:
-            return stored["key"], from_state(stored["value"], declared[1])
-        except Exception as error:  # whatever the class of the values does; one such entry must not end the loop
-            return stored["key"], _Unfit("the entry %r of version %d does not fit %s.%s (%s); pass \"%s\" in place of "
-                                         "the class to get it as it is stored"
-                                         % (stored["key"], stored["version"], kind.__name__, name, error, kind._type))
+            return stored["key"], forms[name].value(stored)[0]
+        except Unavailable as unfit:  # one such entry must not end the loop
+            return stored["key"], _Unfit("%s; pass \"%s\" in place of the class to get it as it is stored"
+                                         % (unfit, kind._type))
     return read
 
 

@@ -61,7 +61,14 @@ class Sale(Actor, type="python_sale", version=2, changes_to=CHANGES):
         return {"count": state.pop("dozens") * 12}
 
 
-del defined[Sale._type]  # or the private hosts of other tests would run it
+class Atlas(Actor, type="python_atlas"):
+    towns: holdfast.Entries[str, Town]
+
+    def add(self, name: str) -> None:
+        self.towns[name] = Town(name)
+
+
+del defined[Sale._type], defined[Atlas._type]  # or the private hosts of other tests would run them
 MISFITS = {"count": "abc", "sizes": {"a": [1, "2"]}, "note": 1, "way": "air", "town": Town(zip=89), "stage": None}
 
 
@@ -127,7 +134,7 @@ class HostTest(unittest.TestCase):
         cls.m = holdfast.Manager(*cls.at)
         cls.addClassCleanup(cls.m.shutdown)
         cls.changes = cls.m.named(CHANGES).Queue()
-        cls.m.run_actors(Sale)
+        cls.m.run_actors(Sale, Atlas)
 
     def setUp(self) -> None:
         self.key = uuid.uuid4().hex + "*"
@@ -204,6 +211,24 @@ class HostTest(unittest.TestCase):
             self.assertEqual(3, next(self.m.states(Sale)).state.count)
         with mock.patch.object(type(self.m.host), "_call", side_effect=lost):
             self.assertRaises(holdfast.Timeout, self.m.until, Sale, 1, bool, 0)
+
+    def test_entries_have_their_types_and_wake_a_follower(self) -> None:
+        atlas = self.m.actor(Atlas, self.key)
+        atlas.add("Ulm")
+        follower = self.m.follow(Atlas, self.key)
+        next(follower)
+        atlas.add("Bonn")
+        next(follower)
+        self.assertEqual([{"towns": 2}], [each.entries for each in self.m.states(Atlas, prefix=self.key)])
+        self.assertEqual([("Bonn", Town("Bonn")), ("Ulm", Town())], list(self.m.entries(Atlas, self.key, "towns")))
+        self.assertRaisesRegex(TypeError, "it has towns", self.m.entries, Atlas, self.key, "town")
+        _, later = state_calls.entry_reader(Atlas, "towns")({"key": "Ulm", "version": 2, "value": {}})
+        self.assertRaisesRegex(TypeError, "version 2", getattr, later, "name")
+
+        async def with_asyncio() -> List[Any]:
+            async with holdfast.aio.Manager(*self.at) as m:
+                return [each async for each in m.entries("python_atlas", self.key, "towns", prefix="U")]
+        self.assertEqual([("Ulm", {"name": "Ulm", "zip": "089"})], asyncio.run(with_asyncio()))
 
     def test_entries_go_on_after_a_failover_and_after_the_key_0(self) -> None:
         def page(key: int, then: Optional[int]) -> Dict[str, Any]:
