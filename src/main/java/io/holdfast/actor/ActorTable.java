@@ -228,8 +228,8 @@ public final class ActorTable {
 
   /** Tells the operator. @return the error for the calls of an actor that could not be read */
   Unavailable unreadable(Throwable why) {
-    String what = "idle actors cannot be read from disk (" + why.getMessage() + "); try again, and restart this host "
-        + "if it goes on. The journal has all of them";
+    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); try again, and restart "
+        + "this host if it goes on. The journal has all of them";
     if (unreadable == null) {
       log.warn(what, why);
     }

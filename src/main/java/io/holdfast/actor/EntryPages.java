@@ -37,6 +37,9 @@ final class EntryPages {
       throw new BadArguments("a page has 1 to " + LONGEST + " entries, not " + asked.limit());
     }
     EntriesCounted counted = countOf(asked, state);
+    if (counted != null && !counted.textKeys() && asked.prefix().isPresent() && !asked.ofOperation()) {
+      throw new BadArguments("the keys of the entries '" + asked.name() + "' are numbers, so they have no prefix");
+    }
     Future<Found> found = counted == null ? Future.succeededFuture(Found.NOTHING)
         : table.file().entries().scan(new Space(state.incarnation(), counted.space()),
             new Asked(range(asked, key -> key(key, actor, counted, asked.ofOperation())), asked.reverse(),
@@ -64,11 +67,7 @@ final class EntryPages {
     range = asked.through().map(keys).map(range::through).orElse(range);
     range = asked.before().map(keys).map(range::before).orElse(range);
     range = asked.after().map(keys).map(asked.reverse() ? range::before : range::after).orElse(range);
-    byte[] prefix = asked.prefix().map(Value::of).map(keys).orElse(null);
-    if (prefix != null && !EntryBytes.isText(prefix)) {
-      throw new BadArguments("the keys of the entries '" + asked.name() + "' are numbers, so they have no prefix");
-    }
-    return prefix == null ? range : range.startingWith(prefix);
+    return asked.prefix().map(Value::of).map(keys).map(range::startingWith).orElse(range);
   }
 
   /** A person types a number as text, and cannot know that the key 42 is text. Code must not be so lax. */

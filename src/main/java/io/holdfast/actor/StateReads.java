@@ -104,7 +104,7 @@ final class StateReads {
       ActorCell cell = table.cell(name);
       RunningOperation running = cell == null || cell.loaded == null ? null : cell.loaded.object().awaited();
       WorkerTurn.requireOwnRead(running, call);
-      if (asked.ofOperation() && running != null) {
+      if (asked.ofOperation() && running != null && running.inWorker != null) {
         return EntryPages.read(table, name, StateNumbers.read(cell.loaded), asked);
       } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
         throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");
