@@ -716,13 +716,15 @@ class PoolObjectTest {
   }
 
   @Test
-  void onlyTheSessionThatRunsAMethodSendsAndAsksForIt() {
+  void onlyTheSessionThatRunsAMethodSendsAsksAndReadsForIt() {
     attach("w1");
     offerActor("cart", "add", "").result();
     KitCall call = act("cart");
     DictValue task = task(take("w1"));
     Map<String, Object> message = Map.of("object", "jobs", "op", "size", "args", List.of());
     assertThat(kit.call("other", "", "actor_asks", id("w1"), number(task), message).failure())
+        .hasMessageContaining("another session");
+    assertThat(kit.call("other", "", "actor_entries", id("w1"), number(task), Map.of("name", "lines")).failure())
         .hasMessageContaining("another session");
     kit.call("w1", "", "actor_sends", id("w1"), number(task), List.of(message)).result();
     handIn("w1", answer(task, 1)).result();
