@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
