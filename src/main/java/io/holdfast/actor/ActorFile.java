@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The idle actors and the entries of one copy of a partition that are not in the heap. The file is scratch: it begins
- * empty with each replay of the log, is made when it is first needed, and is deleted with the copy. Thread-safe.
+ * empty with each replay of the log, or as that of a checkpoint, and is deleted with the copy. Thread-safe.
  *
  * <p>Changes wait in the heap until a {@link #flush} has written all of them, so a failure loses none. What the file
  * says of an actor counts only while the heap does not have that actor. Methods that read or write block, and throw
@@ -273,6 +273,48 @@ final class ActorFile {
   void whileUnchanged(Runnable task) {
     synchronized (flushing) {
       task.run();
+    }
+  }
+
+  // ---------------------------------------------------------------- checkpoints
+
+  /** Uses the file, not its contents. */
+  interface FileTask<T> {
+    T run(ActorMaps open) throws IOException;
+  }
+
+  /** Runs the task while the file has all changes so far, and does not change. */
+  <T> T whenFlushed(FileTask<T> task) throws IOException {
+    synchronized (flushing) {
+      if (trouble != null) { // the next flush has only the entries of the one that has failed
+        throw new IOException(trouble);
+      }
+      flush();
+      return task.run(with(open -> open));
+    }
+  }
+
+  /** Begins with a copy of this file, which was of this version of the maps. @param taker hears of each actor */
+  void takeOver(Path kept, long version, Consumer<IdleActor.Head> taker) throws IOException {
+    synchronized (flushing) {
+      hasChanged = true;
+      path = disk.space().newFile();
+      disk.space().takeRoom(Files.size(kept));
+      Files.copy(kept, path);
+      isUsed = true;
+      if (with(ActorMaps::version) < version) {
+        throw new IOException("the file of its actors has lost changes");
+      }
+      report(with(open -> {
+        for (Cursor<Long, byte[]> all = open.actors.cursor(null); all.hasNext();) {
+          long incarnation = all.next();
+          IdleActor.Head actor = IdleActor.decodeHead(all.getValue(), incarnation);
+          highest = incarnation;
+          latestEarliestMs = Math.max(latestEarliestMs, actor.summary().earliestMs());
+          taker.accept(actor);
+        }
+        return open.dataBytes();
+      }));
     }
   }
 

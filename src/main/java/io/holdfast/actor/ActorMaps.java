@@ -24,7 +24,7 @@ final class ActorMaps {
   final MVMap<String, Long> reminders;
   /** As {@link EntryStore} writes them. */
   final MVMap<byte[], byte[]> entries;
-  private final CompactFile file;
+  final CompactFile file;
   private final MVStore store;
   private volatile long committed;
 
@@ -131,6 +131,10 @@ final class ActorMaps {
     boolean hasMore = file.shrink(aim, takeRoom);
     requireOpen();
     return hasMore;
+  }
+
+  long version() {
+    return store.getCurrentVersion();
   }
 
   long dataBytes() {

@@ -532,6 +532,18 @@ public final class ActorTable {
         });
   }
 
+  /** The same for a checkpoint, without sessions. */
+  public Replica.InHeap inHeap() {
+    Iterator<ActorCell> all = List.copyOf(cells.values()).iterator();
+    return new Replica.InHeap(List.of(), () -> next(all).map(actor -> {
+      requireOpen();
+      return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
+    }), (checkpoint, requireWanted) -> {
+      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+      return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
+    });
+  }
+
   private Future<Optional<Captured>> next(Iterator<ActorCell> all) {
     while (all.hasNext()) {
       ActorCell cell = all.next();

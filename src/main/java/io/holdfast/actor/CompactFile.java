@@ -1,7 +1,9 @@
 package io.holdfast.actor;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +23,8 @@ import org.h2.mvstore.SingleFileStore;
 class CompactFile extends SingleFileStore {
   /** About the size of a chunk, and of one step of compaction. Chunks of one size fit into each other's gaps. */
   static final int SLICE_BYTES = 1 << 20;
+  /** See {@link #watchWrites}. */
+  static final int WATCHED_BYTES = 64 << 10;
   private static final int BLOCK_BYTES = 4_096;
   /** No work is spent on so little. */
   private static final long SLACK_BYTES = 2L * SLICE_BYTES;
@@ -49,6 +53,7 @@ class CompactFile extends SingleFileStore {
   private List<SFChunk> toMove = List.of();
   private long least = Long.MAX_VALUE; // of the file and its chunks together, since the data has changed
   private int stepsInVain;
+  private volatile BitSet written; // null unless somebody watches
   private long beganAt; // the version; what compaction has written since would gain nothing by another copy
 
   CompactFile(Path file, int cacheMegabytes) {
@@ -59,6 +64,25 @@ class CompactFile extends SingleFileStore {
   /** The file need not survive a power cut. */
   @Override
   public void sync() {
+  }
+
+  /** @return from now on, the writer notes there each part of {@link #WATCHED_BYTES} that it changes */
+  BitSet watchWrites() {
+    written = new BitSet();
+    return written;
+  }
+
+  void endWatch() {
+    written = null;
+  }
+
+  @Override
+  protected void writeFully(SFChunk chunk, long position, ByteBuffer bytes) {
+    BitSet parts = written;
+    if (parts != null) {
+      parts.set((int) (position / WATCHED_BYTES), (int) ((position + bytes.remaining()) / WATCHED_BYTES) + 1);
+    }
+    super.writeFully(chunk, position, bytes);
   }
 
   /** About what the pages take that are in use. */

@@ -101,6 +101,21 @@ final class EntryStore {
     flushIfDue();
   }
 
+  /** The file is that of a checkpoint. */
+  synchronized void takeOver(boolean hasEntries) {
+    isOnDisk = hasEntries;
+  }
+
+  /** Whether the heap has no changes. */
+  synchronized boolean isEmpty() {
+    return fresh.isEmpty() && writing.isEmpty();
+  }
+
+  /** Those that are still to be purged from the file. */
+  synchronized List<Space> forgotten() {
+    return List.copyOf(forgotten);
+  }
+
   // ---------------------------------------------------------------- changes
 
   /** @param changes by key; {@link EntryBytes#REMOVED} to remove one */

@@ -22,6 +22,10 @@ record IdleActor(Captured state, Summary summary) {
   record Keys(String name, long incarnation, long reminderMs) {
   }
 
+  /** What a start has to know of an actor that stays on disk. */
+  record Head(String name, long incarnation, long factNumber, Summary summary) {
+  }
+
   Keys keys() {
     return new Keys(name(), incarnation(), summary.reminderMs());
   }
@@ -68,12 +72,22 @@ record IdleActor(Captured state, Summary summary) {
 
   static IdleActor decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    Summary summary = new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    Summary summary = summary(in);
     byte[] record = next(in);
     Kept kept = (Kept) RecordCodec.decode(record, 0, record.length);
     return new IdleActor(new Captured(StoredActor.made(kept.object(), kept.incarnation()), in.getLong(),
         List.copyOf(kept.sessions()), List.copyOf(kept.latest()), List.copyOf(kept.answers()), facts(in), null),
         summary);
+  }
+
+  private static Summary summary(ByteBuffer in) {
+    return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  static Head decodeHead(byte[] bytes, long incarnation) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    return new Head(RecordCodec.objectOfKept(bytes, SUMMARY_BYTES + Integer.BYTES), incarnation,
+        in.getLong(SUMMARY_BYTES + Integer.BYTES + in.getInt(SUMMARY_BYTES)), summary(in));
   }
 
   /** Without its sessions and answers, which take longer to decode than a small state. */

@@ -15,7 +15,9 @@ import io.holdfast.model.Sender;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SessionLedger;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -59,6 +61,7 @@ public final class ReplayedActors {
   private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
   private long restingBytes;
+  private boolean isOfCheckpoint;
   private volatile long size;
 
   /**
@@ -85,6 +88,18 @@ public final class ReplayedActors {
 
   // ---------------------------------------------------------------- records
 
+  /** See {@link Replica#restoreFiles}. The totals are counted anew, because the quotas may be others by now. */
+  public synchronized void restoreFiles(Path checkpoint) throws IOException {
+    isOfCheckpoint = true;
+    ActorCheckpoint.restore(checkpoint, file, actor -> {
+      ActorCounts type = totals.of(actor.name());
+      totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
+      type.onDisk.incrementAndGet();
+      size++;
+      highestNumber = Math.max(highestNumber, StateNumbers.bound(actor.incarnation(), actor.factNumber()));
+    });
+  }
+
   /**
    * Takes the next record of an actor. Ignores the creation of one that a snapshot has brought, and the records of one
    * that is not known: it was dropped while the snapshot was made, and its end follows.
@@ -92,11 +107,10 @@ public final class ReplayedActors {
    * @throws BadJournal if the disk fails
    */
   public synchronized void replay(StoredRecord record) {
-    StoredActor actor = record instanceof Kept ? inHeap.get(record.incarnation()) : find(record.incarnation());
-    if (actor == null && (record instanceof Made || record instanceof Kept)) {
-      actor = new StoredActor(StoredActor.made(record.object(), record.incarnation()));
-      inHeap.put(record.incarnation(), actor);
-      size++;
+    StoredActor actor = record instanceof Kept && !isOfCheckpoint ? inHeap.get(record.incarnation())
+        : find(record.incarnation());
+    if (actor == null ? record instanceof Made || record instanceof Kept : record instanceof Kept && isOfCheckpoint) {
+      actor = begin(record, actor);
     }
     if (actor == null) {
       return;
@@ -113,6 +127,19 @@ public final class ReplayedActors {
         : record instanceof StoredRecord.Turn turn ? turn.firstNumber() + turn.facts().size() : 0;
     highestNumber = Math.max(highestNumber, StateNumbers.bound(record.incarnation(), facts));
     writeIfDue();
+  }
+
+  /** @param inFile the same actor as the file of a checkpoint has it, perhaps from long before; or null */
+  private StoredActor begin(StoredRecord record, StoredActor inFile) {
+    StoredActor actor = new StoredActor(StoredActor.made(record.object(), record.incarnation()));
+    inHeap.put(record.incarnation(), actor);
+    if (inFile == null) {
+      size++;
+    } else {
+      actor.onDisk = inFile.onDisk;
+      totals.add(inFile.name(), inFile.summary(), Summary.NOTHING);
+    }
+    return actor;
   }
 
   /** The actor has ended. Ignores other incarnations. Throws as {@link #replay}. */
@@ -257,6 +284,18 @@ public final class ReplayedActors {
           : Optional.ofNullable(page.poll()).map(actor -> StoredActor.withSessions(actor.state(), lives));
       return Future.succeededFuture(next.map(actor -> EntryFacts.withEntries(actor, file.entries())));
     };
+  }
+
+  /** The same for a checkpoint, without sessions. */
+  public synchronized Replica.InHeap inHeap() {
+    packAllBut(0);
+    Iterator<StoredActor> all = List.copyOf(inHeap.values()).iterator();
+    Replica.Capture actors =
+        () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().forget(lives)) : Optional.empty());
+    return new Replica.InHeap(List.of(), actors, (checkpoint, requireWanted) -> {
+      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+      return Future.succeededFuture();
+    });
   }
 
   /** Tells the number and the sender of each message that is not delivered. Such actors are never on disk. */

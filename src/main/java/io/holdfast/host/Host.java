@@ -853,8 +853,8 @@ public final class Host implements Shareable {
     return clock.atMost(LONGEST_HAND_OVER_MS, directory.handOver()).eventually(() -> { // else the others elect one
       router.close();
       return address.close();
-    }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
-        .compose(ended -> directory.close()).eventually(partitions::close)
+    }).eventually(journal::checkpoint).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason))
+        .eventually(journal::close).compose(ended -> directory.close()).eventually(partitions::close)
         .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
   }
 }

@@ -18,6 +18,7 @@ import io.holdfast.journal.raft.Ownership;
 import io.holdfast.journal.raft.VoterAddresses;
 import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterServer;
+import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.LinkTaker;
@@ -69,6 +70,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final VoterServer server;
   private final HandOver handOver;
   private final LogRepair repair;
+  private final Checkpoints checkpoints;
   private final ClusterJournal first; // the log of partition 0; null if this is it
   private final PartitionJournals partitions;
   /** The commit index when this voter first had all entries. Under load, its replay may never reach the latest. */
@@ -76,6 +78,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
   private volatile JournalFile file;
   private volatile long bytes;
+  private volatile boolean isDeleted;
   private Future<Void> closed; // guarded by this; null until somebody closes it
   private Replica replica;
   private volatile int port; // 0 until others can connect
@@ -96,6 +99,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     server = voter.apply(disk);
     handOver = new HandOver(server, disk.patient());
     repair = new LogRepair(disk, server, handOver, worker);
+    checkpoints = new Checkpoints(disk, () -> id() + " in " + cluster());
     disk.scratch().whenLost(repair::lostScratch);
     partitions = new PartitionJournals(disk.options(), other -> new ClusterJournal(
         new JournalOptions(disk.options(), other.path()), surroundings, host, other, this,
@@ -149,11 +153,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       }
       partitions.lookAtDisk();
       measure();
-      port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, forgetter,
-          this::noteVote));
+      port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, checkpoints,
+          forgetter, this::noteVote));
       setAddress(VoterIds.hostOf(id()), host, port);
       Shrinkage shrinkage = new Shrinkage(disk, System::nanoTime);
       disk.watchRoom(() -> {
+        checkpoints.makeWay();
         Ownership owner = server.owner();
         if (owner != null) {
           owner.snapshots().makeRoom();
@@ -294,6 +299,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public Future<JournalCopy> copy() {
     return asOwner(owner -> owner.journal().confirmRead().compose(owns -> owner.snapshots().copy()));
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> checkpoint() {
+    return asOwner(owner -> owner.snapshots().checkpoint()).otherwiseEmpty();
   }
 
   // ---------------------------------------------------------------- the voters
@@ -510,6 +521,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   @ApiStatus.Internal
   public Future<Void> delete() {
+    isDeleted = true;
     return close().compose(over -> JournalThreads.call(first.worker, () -> {
       PartitionFiles.delete(first.disk.options().getDirectory(), first.partitions.closed(this));
       return null;
@@ -534,6 +546,10 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
         owner.journal().end("the host has stopped; connect to another host, or try again later");
       }
       server.close();
+      if (owner == null && !isDeleted && !repair.hasFailed()) {
+        server.lastCheckpoint().toCompletionStage().toCompletableFuture().join();
+      }
+      checkpoints.close();
       disk.stop();
       disk.scratch().close();
       lock.close(); // last, because then another process may use the directory

@@ -2,6 +2,7 @@ package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
+import io.holdfast.journal.files.CheckpointIndex;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
@@ -10,14 +11,17 @@ import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
+import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.single.LogShortener;
 import io.holdfast.journal.single.LogWriter;
+import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
@@ -27,6 +31,7 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -58,6 +63,7 @@ public class DiskJournal implements Journal {
   private final JournalDisk disk;
   private final JournalLock lock;
   private final JournalFile file;
+  private final Checkpoints checkpoints;
   private final Consumer<ReplayProgress> progress;
   private final ExecutorService starter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-start"));
   private final Promise<Void> closed = Promise.promise();
@@ -93,6 +99,7 @@ public class DiskJournal implements Journal {
     disk = surroundings.disk(options, Protocol.OWN.latest());
     lock = directory.lock();
     file = directory.file();
+    checkpoints = new Checkpoints(disk, file::node);
     progress = surroundings.progress;
   }
 
@@ -133,33 +140,75 @@ public class DiskJournal implements Journal {
       throw BadJournal.ofPartitions();
     }
     disk.scratch().empty();
-    disk.files().prepare(file.begun());
     disk.room().look();
     long bytes = disk.files().bytes();
     AtomicLong bytesRead = new AtomicLong();
     var telling = disk.patient().scheduleAtFixedRate(() -> progress.accept(new ReplayProgress(replica.objects(),
         replica.facts(), bytesRead.get(), bytes, (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
         TELL_PROGRESS_MS, TimeUnit.MILLISECONDS);
-    LongConsumer read = more -> percentRead = (int) (100 * bytesRead.addAndGet(more) / Math.max(1, bytes));
-    boolean readsTwice = isTight(bytes, Runtime.getRuntime().maxMemory());
-    reading = readsTwice ? new LogReplay(disk.files(), record -> { }, more -> { })
-        : new LogReplay(disk.files(), replica::replay, read);
+    LongConsumer read = more -> {
+      percentRead = (int) Math.min(100, 100 * bytesRead.addAndGet(more) / Math.max(1, bytes));
+      checkpoints.count(more);
+    };
     try {
-      long term = reading.run();
-      long last = reading.getLastAppliedTermIndex().getIndex();
-      EntryReplay replayed = reading.replayed();
-      writer = new LogWriter(SegmentWriter.after(last, disk.files()), term, new Written());
-      if (readsTwice) {
-        closeRatis();
-        JournalWalk.replay(disk.files(), last, entry -> { }, replica::replay, read);
+      if (!readCheckpoint(replica, read)) {
+        readAll(replica, read, isTight(bytes, Runtime.getRuntime().maxMemory()));
       }
-      continueLog(term, replayed, replica);
     } finally {
       telling.cancel(false);
       starter.execute(this::closeRatis); // takes a second; the host already serves calls
     }
     file.begin(disk.options().getDirectory());
     replica.own();
+  }
+
+  /** Ratis would read the whole log. Nobody else has written since, so the host goes on in the same term without it. */
+  private boolean readCheckpoint(Replica replica, LongConsumer read) throws IOException {
+    EntryReplay replay = new EntryReplay(disk.files(), replica::replay, read);
+    TermIndex[] last = {null};
+    if (checkpoints.restore(replica, replay, false, found -> last[0] = lastAfter(found)) == null) {
+      return false;
+    }
+    try {
+      replay.rest();
+    } catch (MalformedRecord e) {
+      throw new BadJournal("entry " + (replay.last() + 1) + " of the log cannot be read: " + e.getMessage()
+          + ". Run 'holdfast journal check'", e);
+    }
+    writer = new LogWriter(SegmentWriter.after(last[0].getIndex(), disk.files()), last[0].getTerm(), new Written());
+    continueLog(last[0].getTerm(), replay, replica);
+    return true;
+  }
+
+  /** The last entry of the log. @throws IOException unless the host can append behind it */
+  private TermIndex lastAfter(CheckpointIndex checkpoint) throws IOException {
+    if (!file.begun() || disk.files().voters().size() > 1) {
+      throw new IOException("it is of another log");
+    }
+    disk.files().prepare(true, checkpoint.at().getIndex());
+    List<SegmentFile> segments = disk.files().segments();
+    SegmentFile open = segments.get(segments.size() - 1);
+    TermIndex last = disk.files().last();
+    if (last.getTerm() != checkpoint.upTo().term() || !open.isOpen() || open.scan(entry -> { }).problem() != null) {
+      throw new IOException("another start has come since, or the host ended while it began a segment of the log");
+    }
+    return last;
+  }
+
+  private void readAll(Replica replica, LongConsumer read, boolean twice) throws IOException, InterruptedException {
+    disk.files().prepare(file.begun());
+    disk.room().look();
+    reading = twice ? new LogReplay(disk.files(), record -> { }, more -> { })
+        : new LogReplay(disk.files(), replica::replay, read);
+    long term = reading.run();
+    long last = reading.getLastAppliedTermIndex().getIndex();
+    EntryReplay replayed = reading.replayed();
+    writer = new LogWriter(SegmentWriter.after(last, disk.files()), term, new Written());
+    if (twice) {
+      closeRatis();
+      JournalWalk.replay(disk.files(), last, entry -> { }, replica::replay, read);
+    }
+    continueLog(term, replayed, replica);
   }
 
   /**
@@ -173,7 +222,7 @@ public class DiskJournal implements Journal {
   private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
     disk.head().follow(replayed.protocol(), replayed.numbers());
     RecordQueue waiting = disk.queue(term, writer);
-    snapshots = new Snapshots(disk, replayed, replica, waiting,
+    snapshots = new Snapshots(disk, replayed, replica, waiting, checkpoints,
         new LogShortener(disk.files(), disk.snapshotter())::run);
     queue = waiting;
     disk.watchRoom(snapshots::makeRoom);
@@ -293,6 +342,12 @@ public class DiskJournal implements Journal {
     return snapshots.copy();
   }
 
+  @ApiStatus.Internal
+  @Override
+  public Future<Void> checkpoint() {
+    return queue == null ? Future.succeededFuture() : snapshots.checkpoint();
+  }
+
   // ---------------------------------------------------------------- the end
 
   @Override
@@ -315,6 +370,7 @@ public class DiskJournal implements Journal {
       queue.fail("the host has stopped; connect to another host, or try again later");
     }
     disk.stop();
+    checkpoints.close();
     closeRatis();
     boolean ended = disk.snapshotter().awaitTermination(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
     if (writer != null && !writer.close(LONGEST_CLOSE_MS) || !ended) {

@@ -136,6 +136,12 @@ public interface Journal {
         + "without --in-memory"));
   }
 
+  /** The objects will soon end here. Makes it quick to restore them, within some seconds. Never fails. */
+  @ApiStatus.Internal
+  default Future<Void> checkpoint() {
+    return Future.succeededFuture();
+  }
+
   /** Stores what was appended, then closes the journal. */
   Future<Void> close();
 }

@@ -9,6 +9,7 @@ import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,31 @@ public interface Replica {
   /** Visits all objects in any order. Each is captured in the state that it has when its turn comes. */
   Capture capture();
 
+  /** What a checkpoint needs; empty if this replica has none. */
+  default Optional<InHeap> inHeap() {
+    return Optional.empty();
+  }
+
+  /** Takes over what {@link ScratchFiles#copyTo} has put into a checkpoint, before its records are replayed. Blocks. */
+  default void restoreFiles(Path checkpoint) throws IOException {
+    // it has put nothing there
+  }
+
+  /** As {@link #sessions} and {@link #capture}, but without the objects that the files have. */
+  record InHeap(List<StoredRecord> sessions, Capture objects, ScratchFiles files) {
+  }
+
+  /** Those that no fact refers to. */
+  interface ScratchFiles {
+    /**
+     * Call this when all objects are captured. Blocks.
+     *
+     * @param requireWanted is called now and then, and may throw
+     * @return completes when the journal has been given the record of each change in the copies
+     */
+    Future<?> copyTo(Path checkpoint, Runnable requireWanted) throws IOException;
+  }
+
   /** An iteration over the objects. */
   interface Capture {
     /**
@@ -106,8 +132,16 @@ public interface Replica {
 
     /** Passes on the bytes of all its facts. Blocks for those that are not in the heap. */
     public void encodeTo(FactSink sink) throws IOException {
+      encodeTo(null, sink);
+    }
+
+    /** The same, but facts on disk may stay there. @param checkpoint gets their files; null for a snapshot */
+    public void encodeTo(Path checkpoint, FactSink sink) throws IOException {
       for (Object fact : facts) {
-        if (fact instanceof StreamedFacts streamed) {
+        byte[] link = checkpoint != null && fact instanceof FactsOnDisk stored ? stored.keepIn(checkpoint) : null;
+        if (link != null) {
+          sink.take(link);
+        } else if (fact instanceof StreamedFacts streamed) {
           streamed.giveTo(sink);
         } else {
           for (byte[] encoded : encode(fact)) {

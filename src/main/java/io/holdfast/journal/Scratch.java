@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A directory for state that is moved out of the heap. The log and its snapshots have the same state, so these files
- * are never forced to the disk, copied or recovered: a start deletes them. Thread-safe.
+ * are never forced to the disk: a start deletes them, and takes over only those of a checkpoint. Thread-safe.
  */
 @ApiStatus.Internal
 public interface Scratch {
@@ -18,6 +18,9 @@ public interface Scratch {
 
     /** Blocks. @throws IOException also if the file is not as it was written */
     List<byte[]> read() throws IOException;
+
+    /** Gives the file a second name, in the directory of a checkpoint. Blocks. @return that name */
+    String linkInto(Path checkpoint) throws IOException;
 
     /** Does not block. A snapshot that has begun can still read the file. */
     void delete();
@@ -43,6 +46,9 @@ public interface Scratch {
 
   /** As {@link #write}. */
   IndexedFile writeIndexed(List<byte[]> facts) throws IOException;
+
+  /** A file of the checkpoint that is being read. Blocks. @param name from {@link FactFile#linkInto} */
+  FactFile takeOver(String name) throws IOException;
 
   /** The size of all files with facts. */
   long factBytes();

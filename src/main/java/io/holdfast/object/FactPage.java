@@ -3,14 +3,21 @@ package io.holdfast.object;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.model.JavaValues;
 import io.holdfast.value.References;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -20,6 +27,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class FactPage {
+  /** Begins what stands for a page among the facts of a checkpoint. No fact begins so. */
+  private static final byte LINK = 0;
+
   final long heapBytes;
   /** Its latest read. Belongs to the pager. */
   Future<Void> reading;
@@ -39,6 +49,34 @@ public final class FactPage {
     this.codec = codec;
     size = facts.size();
     weight = facts.stream().mapToLong(fact -> codec.weigh(fact, Integer.MAX_VALUE)).sum();
+  }
+
+  /**
+   * A page in a checkpoint.
+   *
+   * @param index what its object keeps in the heap of it
+   */
+  record Link(String file, long heapBytes, int size, long weight, Set<String> references, Value index) {
+    /** Null if these bytes are a fact. */
+    static Link in(byte[] fact) {
+      return fact.length == 0 || fact[0] != LINK ? null
+          : JavaValues.toJava(ValueJson.fromBytes(fact, 1, fact.length - 1), Link.class);
+    }
+
+    byte[] encode() {
+      byte[] json = ValueJson.toBytes(JavaValues.toValue(this));
+      return ByteBuffer.allocate(1 + json.length).put(LINK).put(json).array();
+    }
+  }
+
+  FactPage(Link link, Scratch.FactFile file, FactCodec codec) {
+    this.file = file;
+    this.codec = codec;
+    heapBytes = link.heapBytes;
+    size = link.size;
+    weight = link.weight;
+    references = Set.copyOf(link.references);
+    isWanted = false;
   }
 
   /** About what its facts take while they are in the heap. */
@@ -62,23 +100,32 @@ public final class FactPage {
   }
 
   /**
-   * For the snapshot of a page that is not in the heap. Neither argument may change afterwards.
+   * For the snapshot of a page that is not in the heap. No argument may change afterwards.
    *
    * @param present the positions of the facts that count
    * @param changed facts that take the place of others, by position
+   * @param index for {@link PagedObject#restorePage}; asked for on any thread
    */
-  public synchronized FactsOnDisk onDisk(BitSet present, Map<Integer, ?> changed) {
+  public synchronized FactsOnDisk onDisk(BitSet present, Map<Integer, ?> changed, Supplier<Value> index) {
     Set<String> names = references;
     if (!changed.isEmpty()) {
       names = referencesOf(changed.values(), codec);
       names.addAll(references);
     }
+    Set<String> own = references;
     return new Selection(file, present, changed, codec, names, weight * (present.cardinality() - changed.size()) / size
-        + changed.values().stream().mapToLong(fact -> codec.weigh(fact, Integer.MAX_VALUE)).sum());
+        + changed.values().stream().mapToLong(fact -> codec.weigh(fact, Integer.MAX_VALUE)).sum(),
+        name -> new Link(name, heapBytes, size, weight, own, index.get()));
   }
 
   private record Selection(Scratch.FactFile file, BitSet present, Map<Integer, ?> changed, FactCodec codec,
-      Set<String> references, long weight) implements FactsOnDisk {
+      Set<String> references, long weight, Function<String, Link> link) implements FactsOnDisk {
+    /** Facts that stay in the heap mean more to the object than their places, so it has to apply them. */
+    @Override
+    public byte[] keepIn(Path checkpoint) throws IOException {
+      return changed.isEmpty() ? link.apply(file.linkInto(checkpoint)).encode() : null;
+    }
+
     @Override
     public List<byte[]> read() throws IOException {
       List<byte[]> all = file.read();

@@ -112,10 +112,15 @@ final class ObjectState {
     sessions.replay(kept.sessions(), kept.latest(), kept.answers(), List.of());
   }
 
-  /** Applies facts of a snapshot. */
+  /** Applies facts of a snapshot or a checkpoint. */
   void replay(List<byte[]> facts) {
     for (byte[] fact : facts) {
-      replayEncoded(fact, null);
+      FactPage.Link link = live.pager == null || live.hasEnded() ? null : FactPage.Link.in(fact);
+      if (link == null) {
+        replayEncoded(fact, null);
+      } else {
+        ((PagedObject) live.object).restorePage(live.pager.restore(link), link.index());
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.value.Value;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -23,6 +24,9 @@ public interface PagedObject {
 
   /** A batch begins. Returns what restores all that the object remembers beside its facts, in case it runs again. */
   Runnable checkpoint();
+
+  /** Takes a page of a checkpoint, in the place of its facts. @param index as given to {@link FactPage#onDisk} */
+  void restorePage(FactPage page, Value index);
 
   /** As {@link SharedObject#snapshot}, but with {@link FactsOnDisk} in place of the pages that are not in the heap. */
   Stream<?> pagedSnapshot();

@@ -111,6 +111,17 @@ public final class Pager {
     return page;
   }
 
+  /** A page of the checkpoint that is being read. It stays on disk. Blocks. */
+  FactPage restore(FactPage.Link link) {
+    try {
+      FactPage page = new FactPage(link, scratch.takeOver(link.file()), live.type.facts());
+      pages.add(page);
+      return page;
+    } catch (IOException e) {
+      throw new UnreadablePage(e);
+    }
+  }
+
   /** The object needs this page no more. */
   public void free(FactPage page) {
     pages.remove(page);

@@ -204,7 +204,11 @@ final class Succession {
 
   /** Hands the objects over to that voter. Fails if this node keeps them. */
   Future<Void> handOver(String voter) {
-    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
+    Supplier<Future<Void>> now =
+        () -> handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
+    // It still serves meanwhile, and need not read its log again afterwards.
+    Future<Void> checkpoint = copy.log() == null ? Future.succeededFuture() : copy.log().checkpoint();
+    return checkpoint.isComplete() ? now.get() : checkpoint.compose(written -> clock.ask(now));
   }
 
   private Future<Void> handOver(Term term, String voter) {

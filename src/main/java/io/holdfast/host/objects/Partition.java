@@ -11,12 +11,17 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -225,14 +230,41 @@ public final class Partition implements Replica {
 
   @Override
   public synchronized Capture capture() {
+    return before(replayed != null ? replayed.actors().capture() : actors.tableOf(index).orElseThrow().capture());
+  }
+
+  /** The other objects, and then these actors. */
+  private Capture before(Capture ofActors) {
     if (replayed != null) { // nothing is replayed meanwhile
       Iterator<RestoredObject> all = replayed.objects().iterator();
-      Capture ofActors = replayed.actors().capture();
       return () -> all.hasNext() ? Future.succeededFuture(Optional.of(all.next().capture())) : ofActors.next();
     }
     Iterator<LocalObject> entries = objects.lasting(index);
-    Capture ofActors = actors.tableOf(index).orElseThrow().capture();
     return () -> next(entries).compose(object -> object.isPresent() ? Future.succeededFuture(object) : ofActors.next());
+  }
+
+  /** A replay learns from the objects which sessions have made changes. It does not read the actors on disk here. */
+  @Override
+  public synchronized Optional<InHeap> inHeap() {
+    SessionRegistry registry = replayed == null ? ledger.registry() : replayed.sessions();
+    Map<String, Long> floors = registry.floors();
+    if (replayed == null) {
+      ledger.all().forEach(session -> floors.merge(session.id(), session.floor(), Math::max));
+    }
+    List<StoredRecord> records = new ArrayList<>();
+    floors.forEach((id, floor) -> {
+      if (Sender.of(id) instanceof Sender.Client && !registry.hasEnded(id)) {
+        records.add(new SessionFloor(id, floor));
+      }
+    });
+    records.addAll(sessions());
+    return (replayed != null ? Optional.of(replayed.actors().inHeap()) : actors.tableOf(index).map(ActorTable::inHeap))
+        .map(ofActors -> new InHeap(records, before(ofActors.objects()), ofActors.files()));
+  }
+
+  @Override
+  public void restoreFiles(Path checkpoint) throws IOException {
+    replayed.restoreFiles(checkpoint);
   }
 
   private Future<Optional<Captured>> next(Iterator<LocalObject> entries) {

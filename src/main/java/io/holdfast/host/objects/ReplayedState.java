@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
 import io.holdfast.host.session.SessionRegistry;
+import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
@@ -30,6 +31,8 @@ import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -112,6 +115,11 @@ public final class ReplayedState {
 
   long facts() {
     return facts.get();
+  }
+
+  /** See {@link Replica#restoreFiles}. */
+  public void restoreFiles(Path checkpoint) throws IOException {
+    actors.restoreFiles(checkpoint);
   }
 
   public void replay(StoredRecord record) {

@@ -63,7 +63,7 @@ public final class SessionRegistry {
     (hasEnded(id) ? ended : floors).merge(id, floor, Math::max);
   }
 
-  boolean hasEnded(String id) {
+  public boolean hasEnded(String id) {
     return ended.containsKey(id);
   }
 
@@ -108,6 +108,11 @@ public final class SessionRegistry {
   public long floor(String id) {
     Long floor = floors.get(id);
     return floor != null ? floor : ended.getOrDefault(id, 0L);
+  }
+
+  /** A copy of those of the sessions that have not ended. */
+  public Map<String, Long> floors() {
+    return new TreeMap<>(floors);
   }
 
   Set<Long> drops(String id) {

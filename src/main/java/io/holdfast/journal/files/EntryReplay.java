@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
@@ -24,6 +25,7 @@ public final class EntryReplay {
   private final LongConsumer progress;
   private final Entry.Joiner reader = new Entry.Joiner();
   private TermIndex whole = TermIndex.INITIAL_VALUE;
+  private long last = -1;
   private int protocol;
   private long numbers;
   private long bytes;
@@ -49,12 +51,46 @@ public final class EntryReplay {
     return whole;
   }
 
-  /** Replays an entry. @throws MalformedRecord if it is unreadable */
+  /** Replays the snapshot of the heap that a checkpoint has, in place of the log up to that entry. */
+  public void checkpoint(Path heap, TermIndex at) throws IOException {
+    SnapshotFile.read(heap, this::follow, records, progress);
+    Path latest = files.snapshot();
+    long next = latest == null ? 0 : LogFiles.at(latest).getIndex() + 1;
+    snapshotBytes = latest == null ? 0 : Files.size(latest);
+    entries = at.getIndex() + 1 - next;
+    bytes = files.segments().stream().filter(segment -> segment.last() >= next && segment.last() <= at.getIndex())
+        .mapToLong(segment -> segment.path().toFile().length()).sum();
+    whole = at;
+  }
+
+  /** Replays the rest of a log that is intact and not in use. */
+  public void rest() throws IOException {
+    for (SegmentFile segment : files.segments()) {
+      if (segment.isOpen() || segment.last() > whole.getIndex()) {
+        segment.scan(entry -> {
+          TermIndex at = TermIndex.valueOf(entry.term(), entry.index());
+          if (entry.records() == null) {
+            passed(at);
+          } else {
+            entry(at, entry::records);
+          }
+        });
+      }
+    }
+  }
+
+  /** Replays an entry, unless a checkpoint had it. @throws MalformedRecord if it is unreadable */
   public void entry(LogEntryProto entry) {
-    byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
-    TermIndex at = TermIndex.valueOf(entry);
+    entry(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData()::toByteArray);
+  }
+
+  private void entry(TermIndex at, Supplier<byte[]> contents) {
+    if (at.getIndex() <= whole.getIndex()) {
+      return;
+    }
+    byte[] data = contents.get();
     Entry.Header header = Entry.header(data);
-    if (header.term() != entry.getTerm()) { // written by a former owner
+    if (header.term() != at.getTerm()) { // written by a former owner
       log.warn("ignored entry {}: an earlier owner wrote it in term {}", at, header.term());
     } else {
       follow(reader.read(data, records));
@@ -72,7 +108,8 @@ public final class EntryReplay {
 
   /** Passes an entry without records, such as the first entry of a term. */
   public void passed(TermIndex at) {
-    if (!reader.isAmidRecord()) {
+    last = at.getIndex();
+    if (!reader.isAmidRecord() && at.getIndex() > whole.getIndex()) {
       whole = at;
     }
   }
@@ -80,6 +117,11 @@ public final class EntryReplay {
   /** The last entry that does not end within a record. A snapshot that begins now covers the log up to this entry. */
   public TermIndex whole() {
     return whole;
+  }
+
+  /** The index of the last entry of which the replica has records. The last of these may be incomplete. */
+  public long last() {
+    return Math.max(last, whole.getIndex());
   }
 
   /** The latest protocol in which an owner has written; 0 if nothing was read. */

@@ -230,9 +230,14 @@ public final class LogFiles {
    * @throws BadJournal if they are missing or damaged
    */
   public void prepare(boolean begun) throws IOException {
+    prepare(begun, -1);
+  }
+
+  /** The same, without a look into the segments that end before that entry. */
+  public void prepare(boolean begun, long from) throws IOException {
     if (begun) {
       requireFiles();
-      repairTornTail();
+      repairTornTail(from);
       new VoterFiles(this).repair();
     } else if (Files.isDirectory(directory)) {
       deleteAll(directory); // Ratis could not read an incomplete log; it creates a new one
@@ -284,6 +289,10 @@ public final class LogFiles {
    * @throws BadJournal if anything else is damaged
    */
   public void repairTornTail() throws IOException {
+    repairTornTail(-1);
+  }
+
+  private void repairTornTail(long from) throws IOException {
     Path snapshot = snapshot();
     long next = snapshot == null ? 0 : at(snapshot).getIndex() + 1;
     List<SegmentFile> segments = segments();
@@ -292,6 +301,9 @@ public final class LogFiles {
       if (i == 0 ? segment.first() > next : segment.first() != next) {
         throw new BadJournal("the log in " + segment.path().getParent() + " lacks the entries from " + next + " to "
             + (segment.first() - 1) + "; restore the missing files from a backup");
+      } else if (!segment.isOpen() && segment.last() < from) {
+        next = segment.last() + 1;
+        continue;
       }
       SegmentFile.Scan scan = segment.scan(entry -> { });
       if (scan.problem() != null && !(scan.torn() && i == segments.size() - 1 && segment.isOpen())) {

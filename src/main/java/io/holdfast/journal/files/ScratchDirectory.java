@@ -16,10 +16,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -48,6 +50,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
   private int snapshots; // likewise
   private volatile boolean closed; // written under the lock of this
+  private final AtomicBoolean hasLoss = new AtomicBoolean();
   private volatile Consumer<IOException> whenLost = why -> { };
 
   /** @param directory is created for the first file */
@@ -142,8 +145,24 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   @Override
   public void lost(IOException why) {
     if (!closed && !Thread.currentThread().isInterrupted()) {
+      hasLoss.set(true);
       whenLost.accept(why);
     }
+  }
+
+  /** Whether a file was {@link #lost}. Then a checkpoint may have the same damage. */
+  public boolean hasLoss() {
+    return hasLoss.get();
+  }
+
+  /** As {@link #hasLoss}, when all files are made anew. */
+  public boolean takeLoss() {
+    return hasLoss.getAndSet(false);
+  }
+
+  /** The directory of the checkpoint. It is not within this one, which earlier versions could not empty then. */
+  public Path checkpoint() {
+    return directory.resolveSibling("checkpoint");
   }
 
   // ---------------------------------------------------------------- files of facts
@@ -181,6 +200,22 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       throw e;
     }
     return file;
+  }
+
+  @Override
+  public synchronized FactFile takeOver(String name) throws IOException {
+    Path kept = checkpoint().resolve(name);
+    Written file = new Written(newNumber(), Math.toIntExact(Files.size(kept)), checksumInName(name).orElseThrow());
+    Files.createLink(file.file(), kept);
+    factBytes.addAndGet(file.size);
+    countData(file.size);
+    return file;
+  }
+
+  /** Of a file of facts in a checkpoint; empty for any other file. */
+  static OptionalLong checksumInName(String name) {
+    return !name.startsWith(FACTS) ? OptionalLong.empty()
+        : OptionalLong.of(Long.parseLong(name.substring(name.lastIndexOf('-') + 1)));
   }
 
   private static long checksum(List<byte[]> facts) {
@@ -272,6 +307,13 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       }
       requireIntact(file, checksum(facts) == sum);
       return facts;
+    }
+
+    @Override
+    public String linkInto(Path checkpoint) throws IOException {
+      String name = file().getFileName() + "-" + sum;
+      Files.createLink(checkpoint.resolve(name), file());
+      return name;
     }
 
     @Override

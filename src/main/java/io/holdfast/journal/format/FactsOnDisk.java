@@ -1,6 +1,7 @@
 package io.holdfast.journal.format;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
@@ -16,4 +17,13 @@ public interface FactsOnDisk {
 
   /** The encoded facts. Blocks. */
   List<byte[]> read() throws IOException;
+
+  /**
+   * Gives its file to a checkpoint. Blocks.
+   *
+   * @return what stands for the facts there; null if they have to be written themselves
+   */
+  default byte[] keepIn(Path checkpoint) throws IOException {
+    return null;
+  }
 }

@@ -258,6 +258,13 @@ public final class RecordCodec {
     return record;
   }
 
+  /** The name in an encoded {@link Kept} that begins there, without the time that the rest would take. */
+  public static String objectOfKept(byte[] bytes, int from) {
+    RecordInput in = new RecordInput(bytes, from + 1, bytes.length);
+    in.number();
+    return in.text();
+  }
+
   private static Made made(RecordInput in) {
     long incarnation = in.number();
     return new Made(in.text(), incarnation, in.text(), in.dict());

@@ -4,10 +4,12 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.FollowerSnapshots;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * Follows the log of a cluster: replays what other owners have written, and says when this host owns the log. A host
  * that owned it has applied facts that may never have been stored. So when another host takes over, it forgets
- * everything and replays the log from the beginning.
+ * everything and replays the log: from its checkpoint, or else from the beginning.
  *
  * <p>Ratis calls most of the methods on one thread, the one that applies entries; the others say so.
  */
@@ -59,6 +61,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final VoterServer server;
   private final HandOver handOver;
   private final LogRepair repair;
+  private final Checkpoints checkpoints;
   private final Executor worker;
   private final Runnable whenVoter;
   private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
@@ -67,6 +70,8 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private EntryReplay replay;
   private FollowerSnapshots snapshots;
   private boolean unreadable;
+  private boolean hasOwned; // since the replay began, so that the replica is not what was replayed
+  private volatile boolean isClosed;
   private volatile RaftLog entries; // null until it is needed
   private volatile SnapshotInfo latest; // null if there is none
   private boolean leads; // guarded by this: the first entry of this host's term comes next
@@ -78,13 +83,14 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
    * @param whenVoter runs when the log says that this host votes
    */
   public VoterLog(JournalDisk disk, Replica replica, VoterServer server, HandOver handOver, LogRepair repair,
-      Executor worker, Runnable whenVoter) {
+      Checkpoints checkpoints, Executor worker, Runnable whenVoter) {
     this.disk = disk;
     files = disk.files();
     this.replica = replica;
     this.server = server;
     this.handOver = handOver;
     this.repair = repair;
+    this.checkpoints = checkpoints;
     this.worker = worker;
     this.whenVoter = whenVoter;
   }
@@ -111,18 +117,35 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private void replaySnapshot() throws IOException {
     replica.begin();
     lookForSnapshot();
-    TermIndex at = replayAnew();
-    if (at != null) {
-      setLastAppliedTermIndex(at);
+    replayAnew(false);
+    if (latest != null) { // Ratis goes on from there, also if a checkpoint has more
+      setLastAppliedTermIndex(latest.getTermIndex());
     }
   }
 
-  /** @return the entry at which the snapshot stands; null if there is none */
-  private TermIndex replayAnew() throws IOException {
+  /** Replays the checkpoint or the snapshot. @param isSameLog as for {@link Checkpoints#restore} */
+  private void replayAnew(boolean isSameLog) throws IOException {
     bytesReplayed.set(0);
-    replay = new EntryReplay(files, replica::replay, bytesReplayed::addAndGet);
-    snapshots = new FollowerSnapshots(disk, replica, replay, server.transport().candidacy()::mayLead);
-    return replay.snapshot();
+    hasOwned = false;
+    replay = new EntryReplay(files, replica::replay, more -> {
+      bytesReplayed.addAndGet(more);
+      checkpoints.count(more);
+    });
+    snapshots = new FollowerSnapshots(disk, replica, replay, checkpoints, server.transport().candidacy()::mayLead);
+    if (checkpoints.restore(replica, replay, isSameLog, any -> { }) == null) {
+      replay.snapshot();
+    }
+  }
+
+  /** Whether the replica has entries from a checkpoint that Ratis has not applied yet. */
+  private boolean isAhead() {
+    return replay.whole().getIndex() > getLastAppliedTermIndex().getIndex();
+  }
+
+  /** Of a follower that Ratis has closed. Called on any thread. See {@link Checkpoints#catchUp}. */
+  Future<Void> lastCheckpoint() {
+    return isClosed && !unreadable && !hasOwned && snapshots != null ? snapshots.lastCheckpoint()
+        : Future.succeededFuture();
   }
 
   /** Replays everything up to the last applied entry, if this host has owned the log since it was last replayed. */
@@ -134,9 +157,9 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     running.join();
     forgetting = null;
     long last = getLastAppliedTermIndex().getIndex();
-    TermIndex at = replayAnew();
+    replayAnew(true);
     RaftLog entries = division().getRaftLog();
-    for (long index = at == null ? 0 : at.getIndex() + 1; index <= last; index++) {
+    for (long index = replay.whole().getIndex() + 1; index <= last; index++) {
       LogEntryProto entry = entries.get(index);
       if (entry.hasStateMachineLogEntry()) {
         replay.entry(entry);
@@ -192,8 +215,10 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
         if (lastOnDisk() != RaftLog.INVALID_LOG_INDEX) { // else the log is being closed
           unapplied.evictAfter(entries, entry);
         }
-        if (snapshots.isDue()) {
+        if (!isAhead() && snapshots.isDue()) {
           server.shorten();
+        } else if (!isAhead() && !hasOwned) {
+          snapshots.checkpointIfDue();
         }
       }
     });
@@ -240,9 +265,10 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     if (!leads || owner != null) {
       return false;
     }
+    hasOwned = true;
     disk.head().follow(replay.protocol(), replay.numbers());
     owner = new Ownership(division(), new ReplicatedLog.Term(newTerm, server.transport().candidacy().phases()), disk,
-        handOver, queue -> new Snapshots(disk, replay, replica, queue, done -> {
+        handOver, queue -> new Snapshots(disk, replay, replica, queue, checkpoints, done -> {
           server.shorten();
           done.run();
         }));
@@ -261,6 +287,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   @Override
   public void close() throws IOException {
     replica.logClosed();
+    isClosed = true;
     super.close();
   }
 
@@ -339,7 +366,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     if (unreadable) {
       return RaftLog.INVALID_LOG_INDEX;
     }
-    if (owner == null) {
+    if (owner == null && !isAhead()) {
       snapshots.write();
     }
     lookForSnapshot();

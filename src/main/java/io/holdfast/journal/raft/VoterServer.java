@@ -186,6 +186,12 @@ public final class VoterServer {
         requests.incrementAndGet()));
   }
 
+  /** Call this after {@link #close}. See {@link VoterLog#lastCheckpoint}. */
+  public Future<Void> lastCheckpoint() {
+    VoterLog following = voterLog;
+    return following == null ? Future.succeededFuture() : following.lastCheckpoint();
+  }
+
   /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */
   public void shorten() {
     reply(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(self, server.getId(), GROUP,

@@ -21,16 +21,35 @@ public final class FollowerSnapshots {
   private final JournalDisk disk;
   private final Replica replica;
   private final EntryReplay replayed;
+  private final Checkpoints checkpoints;
   private final BooleanSupplier mayLead;
   private long triedBytes; // the size of the log at the latest try
   private long triedEntries; // likewise
 
   /** @param mayLead whether there is an election, or this voter has won one */
-  public FollowerSnapshots(JournalDisk disk, Replica replica, EntryReplay replayed, BooleanSupplier mayLead) {
+  public FollowerSnapshots(JournalDisk disk, Replica replica, EntryReplay replayed, Checkpoints checkpoints,
+      BooleanSupplier mayLead) {
     this.disk = disk;
     this.replica = replica;
     this.replayed = replayed;
+    this.checkpoints = checkpoints;
     this.mayLead = mayLead;
+  }
+
+  /** Blocks, as {@link #write} does. */
+  public void checkpointIfDue() {
+    if (checkpoints.isDue() && !mayLead.getAsBoolean()) {
+      checkpoints.write(source(() -> !mayLead.getAsBoolean()));
+    }
+  }
+
+  /** Nothing is replayed any more. See {@link Checkpoints#catchUp}. */
+  public Future<Void> lastCheckpoint() {
+    return checkpoints.catchUp(source(() -> true));
+  }
+
+  private Checkpoints.Source source(BooleanSupplier isWanted) {
+    return new Checkpoints.Source(replica, replayed::whole, () -> Future.succeededFuture(replayed.last()), isWanted);
   }
 
   /** Whether it is time for a snapshot. If so, this counts as a try. */
@@ -73,6 +92,8 @@ public final class FollowerSnapshots {
     triedEntries = 0;
     if (written.succeeded()) {
       replayed.replacedBy(written.result());
+      checkpoints.outdate();
+      checkpointIfDue();
     }
   }
 }

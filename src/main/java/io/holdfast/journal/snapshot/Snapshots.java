@@ -45,6 +45,8 @@ public final class Snapshots {
   private final RecordQueue queue;
   private final Consumer<Runnable> shortener;
   private final Shrinkage shrinkage;
+  private final Checkpoints checkpoints;
+  private final Checkpoints.Source ofCheckpoints;
 
   // of the log since the latest snapshot; changed by the log's writer
   private volatile TermIndex whole; // the last entry that does not end within a record
@@ -62,7 +64,7 @@ public final class Snapshots {
    * @param replayed what was read before
    * @param shortener deletes what a new snapshot replaces, then runs what it was given
    */
-  public Snapshots(JournalDisk disk, EntryReplay replayed, Replica replica, RecordQueue queue,
+  public Snapshots(JournalDisk disk, EntryReplay replayed, Replica replica, RecordQueue queue, Checkpoints checkpoints,
       Consumer<Runnable> shortener) throws IOException {
     this.disk = disk;
     room = disk.room();
@@ -70,6 +72,9 @@ public final class Snapshots {
     this.queue = queue;
     this.shortener = shortener;
     shrinkage = new Shrinkage(disk, System::nanoTime);
+    this.checkpoints = checkpoints;
+    ofCheckpoints = new Checkpoints.Source(replica, () -> whole, () -> queue.barrier().map(kept -> stored),
+        queue::isOpen);
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
     entries = replayed.entries();
@@ -97,6 +102,11 @@ public final class Snapshots {
     return FileCopy.of(disk, ready, () -> stored);
   }
 
+  /** See {@link Checkpoints#catchUp}. */
+  public Future<Void> checkpoint() {
+    return checkpoints.catchUp(ofCheckpoints);
+  }
+
   /** The log has stored a batch. Answers its records, and begins a snapshot if it is time for one. */
   public void written(RecordQueue.Batch batch, TermIndex at) {
     stored = at.getIndex();
@@ -116,6 +126,8 @@ public final class Snapshots {
       entries = 0;
       make();
     }
+    checkpoints.count(batch.entry().length);
+    checkpoints.writeIfDue(ofCheckpoints);
   }
 
   /**
@@ -124,6 +136,8 @@ public final class Snapshots {
    * one waits ten times as long as it took. A snapshot that found no room is made as soon as there is enough.
    */
   public void makeRoom() {
+    checkpoints.makeWay();
+    checkpoints.writeIfDue(ofCheckpoints);
     queue.goOn();
     boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
     boolean hasRested = System.nanoTime() - restUntilNs >= 0;
@@ -138,7 +152,9 @@ public final class Snapshots {
     long beganNs = System.nanoTime();
     long free = room.bytes();
     try {
-      new SnapshotRun(disk, replica, queue::barrier, whole).run().onComplete(done -> {
+      SnapshotRun run = new SnapshotRun(disk, replica, queue::barrier, whole);
+      checkpoints.outdate();
+      run.run().onComplete(done -> {
         long nowNs = System.nanoTime();
         restUntilNs = nowNs + REST * (nowNs - beganNs);
         if (done.succeeded()) {

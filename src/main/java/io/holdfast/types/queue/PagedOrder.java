@@ -312,6 +312,19 @@ final class PagedOrder implements QueueOrder {
     addedBytes = 0;
   }
 
+  /** Adds a page of a checkpoint behind all items so far. It is never undone. */
+  void restore(FactPage stored, Value index) {
+    List<Held> before = last.inOrder().toList();
+    if (!before.isEmpty()) {
+      pages.addLast(new QueuePage(before, before.stream().mapToLong(item -> heapBytes(item.item())).sum(), staysInHeap,
+          pager, undos));
+      last = partWith(Stream.empty());
+      addedBytes = 0;
+    }
+    pages.addLast(QueuePage.restore(stored, index, pager, undos));
+    inPages += before.size() + pages.getLast().size();
+  }
+
   /** Without this, a stack that grows and shrinks in turn would pile up pages that are nearly empty. */
   private List<Held> restOfTopPage() {
     QueuePage top = pages.peekLast();

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
+import io.holdfast.object.FactPage;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
 import io.holdfast.object.PagedObject;
@@ -458,6 +459,11 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   @Override
   public Stream<?> pagedSnapshot() {
     return state.snapshot(state.items.snapshot());
+  }
+
+  @Override
+  public void restorePage(FactPage page, Value index) {
+    ((PagedOrder) state.items).restore(page, index);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.holdfast.types.queue;
 
+import io.holdfast.model.JavaValues;
 import io.holdfast.object.FactPage;
+import io.holdfast.object.PagedObject;
 import io.holdfast.object.Pager;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.state.UndoLog;
@@ -29,11 +31,15 @@ final class QueuePage {
     }
   }
 
+  /** All that the heap has of a page without resident items. */
+  private record Index(List<ItemRun> runs, byte[] present) {
+  }
+
   final FactPage stored;
 
   private final Pager pager;
   private final UndoLog undos;
-  private final List<ItemRun> runs = new ArrayList<>(1);
+  private final List<ItemRun> runs;
   private final BitSet present;
   private final Map<Integer, Held> resident = new HashMap<>(0); // by position; they count in place of stored ones
   private final int length;
@@ -43,27 +49,45 @@ final class QueuePage {
 
   /** @param staysInHeap by arrival */
   QueuePage(List<Held> items, long heapBytes, LongPredicate staysInHeap, Pager pager, UndoLog undos) {
+    this(pager.add(items, heapBytes), runsOf(items), new BitSet(items.size()), pager, undos);
+    present.set(0, length);
+    size = length;
+    for (int i = 0; i < length; i++) {
+      if (staysInHeap.test(items.get(i).arrival())) {
+        resident.put(i, items.get(i));
+      }
+    }
+  }
+
+  private QueuePage(FactPage stored, List<ItemRun> runs, BitSet present, Pager pager, UndoLog undos) {
+    this.stored = stored;
+    this.runs = runs;
+    this.present = present;
     this.pager = pager;
     this.undos = undos;
-    stored = pager.add(items, heapBytes);
-    length = items.size();
-    size = length;
-    present = new BitSet(length);
-    present.set(0, length);
-    int begin = 0;
-    for (int i = 0; i < length; i++) {
+    length = runs.stream().mapToInt(ItemRun::length).sum();
+    size = present.cardinality();
+    earliest = runs.stream().mapToLong(ItemRun::arrival).min().orElseThrow();
+    latest = runs.stream().mapToLong(run -> run.arrival + run.length - 1).max().orElseThrow();
+  }
+
+  /** See {@link PagedObject#restorePage}. */
+  static QueuePage restore(FactPage stored, Value index, Pager pager, UndoLog undos) {
+    Index read = JavaValues.toJava(index, Index.class);
+    return new QueuePage(stored, read.runs, BitSet.valueOf(read.present), pager, undos);
+  }
+
+  private static List<ItemRun> runsOf(List<Held> items) {
+    List<ItemRun> runs = new ArrayList<>(1);
+    for (int begin = 0, i = 0; i < items.size(); i++) {
       Held item = items.get(i);
-      Held next = i + 1 < length ? items.get(i + 1) : null;
+      Held next = i + 1 < items.size() ? items.get(i + 1) : null;
       if (next == null || next.arrival() != item.arrival() + 1 || next.deliveries() != item.deliveries()) {
         runs.add(new ItemRun(begin, items.get(begin).arrival(), i + 1 - begin, item.deliveries()));
         begin = i + 1;
       }
-      if (staysInHeap.test(item.arrival())) {
-        resident.put(i, item);
-      }
     }
-    earliest = runs.stream().mapToLong(ItemRun::arrival).min().orElseThrow();
-    latest = runs.stream().mapToLong(run -> run.arrival + run.length - 1).max().orElseThrow();
+    return runs;
   }
 
   int size() {
@@ -146,8 +170,11 @@ final class QueuePage {
   /** Its items, or what stands for them while they are on disk. */
   Stream<?> snapshot() {
     List<?> facts = stored.factsInHeap();
-    return facts == null && size > resident.size()
-        ? Stream.of(stored.onDisk((BitSet) present.clone(), Map.copyOf(resident)))
-        : present.stream().mapToObj(i -> resident.containsKey(i) ? resident.get(i) : facts.get(i));
+    if (facts != null || size == resident.size()) {
+      return present.stream().mapToObj(i -> resident.containsKey(i) ? resident.get(i) : facts.get(i));
+    }
+    BitSet now = (BitSet) present.clone();
+    return Stream.of(stored.onDisk(now, Map.copyOf(resident),
+        () -> JavaValues.toValue(new Index(runs, now.toByteArray()))));
   }
 }

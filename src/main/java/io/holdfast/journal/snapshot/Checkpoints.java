@@ -1,0 +1,374 @@
+package io.holdfast.journal.snapshot;
+
+import io.holdfast.journal.HeapTooSmall;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.files.CheckpointIndex;
+import io.holdfast.journal.files.EntryReplay;
+import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SnapshotFile;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.write.JournalThreads;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Spares a start the data that is on disk already. A checkpoint is a snapshot of what is in the heap, together with the
+ * scratch files that this refers to. It is only a cache: on any doubt it is deleted, and the whole log is replayed. So
+ * no failure here is one of the journal. One for each journal; thread-safe.
+ */
+@ApiStatus.Internal
+public final class Checkpoints {
+  private static final Logger log = LoggerFactory.getLogger(Checkpoints.class);
+  /** Crash tests want one after so many entries, whatever it costs. */
+  private static final long ENTRIES_OF_TESTS = Long.getLong("holdfast.test.checkpointEntries", Long.MAX_VALUE);
+  private static final String HEAP = "heap";
+  /** A byte of the log takes a start as long as it takes to copy so many. */
+  private static final int COPIED_FOR_EACH_REPLAYED = 8;
+  /** It rests so many times as long as the latest has taken. */
+  private static final int REST = 20;
+  /** Before a stop or a hand-over, it is worth a log that is so many times shorter than usual. */
+  private static final int SOONER = 16;
+  private static final long LONGEST_WAIT_MS = 5_000;
+  private static final long LOOK_EVERY_MS = 10;
+
+  /**
+   * What is written.
+   *
+   * @param at the last entry that all of the replica has
+   * @param committed waits until all changes so far are, and gives the last entry of the log by then
+   * @param isWanted false to give it up
+   */
+  public record Source(Replica replica, Supplier<TermIndex> at, Supplier<Future<Long>> committed,
+      BooleanSupplier isWanted) {
+  }
+
+  private final JournalDisk disk;
+  private final Supplier<String> writer;
+  private final Path finished;
+  private final Path unfinished;
+  private final Path replaced;
+  private final ReentrantLock files = new ReentrantLock(); // whoever reads or changes them has it
+  private final Executor thread = new ThreadPoolExecutor(0, 1, LONGEST_WAIT_MS, TimeUnit.MILLISECONDS,
+      new LinkedBlockingQueue<>(), JournalThreads.named("journal-checkpoint"));
+  private final AtomicBoolean isPlanned = new AtomicBoolean();
+  private final AtomicLong bytes = new AtomicLong(); // this and the next: what a start would replay behind the latest
+  private final AtomicLong entries = new AtomicLong();
+  private volatile CheckpointIndex latest; // null unless this process has written or checked it
+  private volatile long costBytes;
+  private volatile long restUntilNs = System.nanoTime();
+  private volatile boolean isOutdated; // by a snapshot
+  private volatile boolean isClosed;
+  private boolean hasFailed; // guarded by files
+
+  /** @param writer who writes the log; no other uses the checkpoint */
+  public Checkpoints(JournalDisk disk, Supplier<String> writer) {
+    this.disk = disk;
+    this.writer = writer;
+    finished = disk.scratch().checkpoint();
+    unfinished = finished.resolveSibling(finished.getFileName() + ".unfinished");
+    replaced = finished.resolveSibling(finished.getFileName() + ".replaced");
+  }
+
+  // ---------------------------------------------------------------- reading
+
+  /**
+   * Gives the replica the checkpoint, if there is a good one. Blocks.
+   *
+   * @param replica has just begun, and does so again if this fails
+   * @param isSameLog whether the log has been open since this process wrote or read the checkpoint
+   * @param check throws if the caller could not go on behind it
+   * @return the log goes on after this entry; null if it has to be replayed from its snapshot
+   */
+  public TermIndex restore(Replica replica, EntryReplay replay, boolean isSameLog, Check check) {
+    files.lock();
+    try {
+      bytes.set(0);
+      entries.set(0);
+      if (deleteQuietly(unfinished) | deleteQuietly(replaced)) {
+        log.info("an unfinished checkpoint in {} was deleted", finished.getParent());
+      }
+      boolean wasLost = disk.scratch().takeLoss();
+      CheckpointIndex index = isSameLog ? latest : null;
+      latest = null;
+      if (!Files.exists(finished)) {
+        return null;
+      } else if (wasLost) {
+        throw new IOException("a scratch file was damaged");
+      }
+      long beganNs = System.nanoTime();
+      index = index != null ? index : CheckpointIndex.read(finished, writer.get(), disk.files());
+      index.requireCurrent(disk.files());
+      check.require(index);
+      read(replica, replay, index);
+      latest = index;
+      log.info("read the checkpoint in {} in {} ms; the log goes on after entry {}", finished.getParent(),
+          (System.nanoTime() - beganNs) / 1_000_000, index.at().getIndex());
+      return index.at();
+    } catch (HeapTooSmall e) {
+      deleteQuietly(finished); // with a smaller heap than before, a replay keeps less in it
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      deleteQuietly(finished);
+      log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
+          finished.getParent(), e.getMessage());
+      return null;
+    } finally {
+      files.unlock();
+    }
+  }
+
+  /** See {@link #restore}. */
+  public interface Check {
+    void require(CheckpointIndex index) throws IOException;
+  }
+
+  private void read(Replica replica, EntryReplay replay, CheckpointIndex index) throws IOException {
+    try {
+      replica.restoreFiles(finished);
+      replay.checkpoint(finished.resolve(HEAP), index.at());
+      costBytes = costOf(finished);
+      bytes.set(0);
+      entries.set(0);
+    } catch (IOException | RuntimeException e) {
+      replica.begin();
+      throw new IOException("it cannot be read (" + e.getMessage() + ")", e);
+    }
+  }
+
+  // ---------------------------------------------------------------- when to write
+
+  /** An entry was written, or so much was replayed. */
+  public void count(long moreBytes) {
+    bytes.addAndGet(moreBytes);
+    entries.incrementAndGet();
+  }
+
+  /** A snapshot is being written. The log before it will be deleted, and an earlier checkpoint is useless then. */
+  void outdate() {
+    isOutdated = true;
+  }
+
+  /** Less data is replayed in a moment, and a checkpoint of it would be just another snapshot. */
+  private long leastBytes() {
+    return 2 * disk.options().getSpillBytes();
+  }
+
+  private boolean isWorthwhile() {
+    return disk.scratch().dataBytes() >= leastBytes() && !disk.scratch().hasLoss();
+  }
+
+  public boolean isDue() {
+    return (latest != null || isWorthwhile()) && (isOutdated || entries.get() >= ENTRIES_OF_TESTS
+        || bytes.get() >= Math.max(leastBytes(), costBytes) && System.nanoTime() - restUntilNs >= 0);
+  }
+
+  private boolean isBehind() {
+    return isWorthwhile() && (latest == null || isOutdated || bytes.get() >= leastBytes() / SOONER);
+  }
+
+  /** Called regularly. The journal and its next snapshot need the room more. Blocks for a moment. */
+  public void makeWay() {
+    if (latest != null && (lacksRoom(0) || disk.scratch().hasLoss()) && files.tryLock()) {
+      try {
+        delete();
+        disk.room().look();
+      } finally {
+        files.unlock();
+      }
+    }
+  }
+
+  private boolean lacksRoom(long moreBytes) {
+    return !disk.room().forCalls()
+        || disk.room().bytes() < disk.room().neededFor(disk.scratch().dataBytes() + moreBytes);
+  }
+
+  /** For a leader, whose objects go on meanwhile. */
+  void writeIfDue(Source source) {
+    if (isDue() && isPlanned.compareAndSet(false, true)) {
+      thread.execute(() -> {
+        write(source);
+        isPlanned.set(false);
+      });
+    }
+  }
+
+  /** Before a stop or a hand-over. Completes when there is a recent checkpoint, or after some seconds. Never fails. */
+  public Future<Void> catchUp(Source source) {
+    if (!isBehind()) {
+      return Future.succeededFuture();
+    }
+    Future<Void> written = JournalThreads.call(thread, () -> {
+      if (isBehind()) { // else one that was under way has done it
+        write(source);
+      }
+      return null;
+    });
+    Promise<Void> over = Promise.promise();
+    written.onComplete(done -> over.tryComplete());
+    CompletableFuture.delayedExecutor(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run).execute(over::tryComplete);
+    return over.future();
+  }
+
+  // ---------------------------------------------------------------- writing
+
+  /** Blocks. Never throws. */
+  public void write(Source source) {
+    files.lock();
+    long beganNs = System.nanoTime();
+    long bytesBefore = bytes.getAndSet(0);
+    boolean wasOutdated = isOutdated;
+    isOutdated = false;
+    entries.set(0);
+    Runnable releaseFiles = disk.scratch().keepForSnapshot();
+    try {
+      requireWanted(source);
+      if (!isWorthwhile() || lacksRoom(2 * (disk.scratch().dataBytes() - disk.scratch().factBytes()))) {
+        if (wasOutdated) {
+          delete();
+        }
+        throw new CancellationException("it would not pay, or the disk has no room");
+      }
+      putToUse(draft(source));
+      hasFailed = false;
+    } catch (IOException | RuntimeException | Error e) {
+      bytes.addAndGet(bytesBefore);
+      boolean isFault = !(e instanceof CancellationException) && !isClosed && source.isWanted.getAsBoolean();
+      log.atLevel(isFault && !hasFailed ? Level.WARN : Level.DEBUG).log("gave up a checkpoint in {}: {}. No data is "
+          + "lost, but the next start may take longer", finished.getParent(), e.toString());
+      hasFailed |= isFault;
+      deleteQuietly(unfinished);
+    } finally {
+      releaseFiles.run();
+      restUntilNs = System.nanoTime() + REST * Math.max(System.nanoTime() - beganNs, LOOK_EVERY_MS * 1_000_000);
+      files.unlock();
+    }
+  }
+
+  private CheckpointIndex draft(Source source) throws IOException {
+    TermIndex at = source.at.get();
+    Replica.InHeap heap = source.replica.inHeap().orElseThrow(CancellationException::new);
+    deleteQuietly(unfinished);
+    Files.createDirectory(unfinished);
+    try (SnapshotFile.Output out = new SnapshotFile.Output(unfinished.resolve(HEAP), at.getTerm(), disk.head())) {
+      for (StoredRecord record : heap.sessions()) {
+        out.add(record);
+      }
+      Optional<Captured> next = await(heap.objects().next(), source);
+      for (; next.isPresent(); next = await(heap.objects().next(), source)) {
+        Captured object = next.get();
+        if (object.facts() == null) {
+          throw new CancellationException("'" + object.made().object() + "' is broken");
+        }
+        out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
+        object.encodeTo(unfinished, fact -> {
+          requireWanted(source);
+          out.fact(fact);
+        });
+      }
+      out.finish();
+    }
+    await(heap.files().copyTo(unfinished, () -> requireWanted(source)), source);
+    long upTo = await(source.committed.get(), source);
+    return CheckpointIndex.write(unfinished, writer.get(), disk.files(), at, upTo);
+  }
+
+  private void putToUse(CheckpointIndex index) throws IOException {
+    costBytes = costOf(unfinished);
+    latest = null;
+    deleteQuietly(replaced);
+    if (Files.exists(finished)) { // to delete it first would leave a longer time without one
+      Files.move(finished, replaced, StandardCopyOption.ATOMIC_MOVE);
+    }
+    Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
+    latest = index;
+    deleteQuietly(replaced);
+  }
+
+  /** In bytes of the log. Otherwise data that keeps growing would be written at a quadratic cost. */
+  private long costOf(Path checkpoint) throws IOException {
+    return Files.size(checkpoint.resolve(HEAP))
+        + (disk.scratch().dataBytes() - disk.scratch().factBytes()) / COPIED_FOR_EACH_REPLAYED;
+  }
+
+  private void requireWanted(Source source) {
+    if (isClosed || !source.isWanted.getAsBoolean() || !disk.room().forCalls()) {
+      throw new CancellationException();
+    }
+  }
+
+  private <T> T await(Future<T> future, Source source) {
+    requireWanted(source);
+    if (!future.isComplete()) {
+      Semaphore done = new Semaphore(0);
+      future.onComplete(over -> done.release());
+      try {
+        while (!done.tryAcquire(LOOK_EVERY_MS, TimeUnit.MILLISECONDS)) {
+          requireWanted(source);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CancellationException();
+      }
+    }
+    if (future.failed()) { // the term has ended, or the host stops
+      throw new CancellationException(future.cause().toString());
+    }
+    return future.result();
+  }
+
+  private void delete() {
+    latest = null;
+    deleteQuietly(finished);
+  }
+
+  /** @return whether it was there */
+  private static boolean deleteQuietly(Path directory) {
+    boolean wasThere = Files.exists(directory);
+    try {
+      if (wasThere) {
+        LogFiles.deleteAll(directory);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      log.debug("{} was not deleted", directory, e);
+    }
+    return wasThere;
+  }
+
+  /** Gives up one that is being written. Blocks until it has ended, or for some seconds. */
+  public void close() throws InterruptedException {
+    isClosed = true;
+    if (files.tryLock(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
+      if (disk.scratch().hasLoss()) {
+        delete();
+      }
+      files.unlock();
+    }
+  }
+}
