@@ -99,7 +99,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     server = voter.apply(disk);
     handOver = new HandOver(server, disk.patient());
     repair = new LogRepair(disk, server, handOver, worker);
-    checkpoints = new Checkpoints(disk, () -> id() + " in " + cluster());
+    checkpoints = new Checkpoints(disk, () -> Checkpoints.writerOf(file, true));
     disk.scratch().whenLost(repair::lostScratch);
     partitions = new PartitionJournals(disk.options(), other -> new ClusterJournal(
         new JournalOptions(disk.options(), other.path()), surroundings, host, other, this,

@@ -99,7 +99,7 @@ public class DiskJournal implements Journal {
     disk = surroundings.disk(options, Protocol.OWN.latest());
     lock = directory.lock();
     file = directory.file();
-    checkpoints = new Checkpoints(disk, file::node);
+    checkpoints = new Checkpoints(disk, () -> Checkpoints.writerOf(file, false));
     progress = surroundings.progress;
   }
 

@@ -7,6 +7,7 @@ import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -79,6 +80,7 @@ class ActorsInClusterIT {
       shoppers.awaitCalls(1_000);
       HostProcess killed = cluster.owner();
       killed.kill();
+      Replays.compare(killed.data().resolve("journal"));
       shoppers.awaitCalls(200);
       killed.start().awaitReady();
     } while (System.nanoTime() < end);

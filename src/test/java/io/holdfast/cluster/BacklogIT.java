@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.IntValue;
@@ -109,6 +110,7 @@ class BacklogIT {
     await(next.close(), "the end of the session");
     host.stop();
     assertThat(host.data().resolve("journal/scratch")).doesNotExist();
+    assertThat(Replays.compare(host.data().resolve("journal"))).isTrue();
 
     HostProcess copy = single("copy");
     journal("export", host);
@@ -135,11 +137,12 @@ class BacklogIT {
       late.start().awaitReady(); // the log was shortened, so it gets a snapshot
       third.kill();
       jobs.take(queue(client), 1_000); // which needs the late one for its quorum
-      for (HostProcess next : List.of(late, first)) { // the first one has to replay everything
+      for (HostProcess next : List.of(late, first)) {
         await(client.host().clusterMove(Optional.of(cluster.placeOf(next).cluster())), "a move");
         jobs.take(queue(client), 1_000);
       }
       assertThat(await(queue(client).size(), "its size")).isEqualTo(jobs.waiting());
+      assertThat(first.log()).as("what it has read after it had handed over").contains("read the checkpoint");
       assertThat(cluster.logs()).doesNotContain("OutOfMemory");
     }
   }

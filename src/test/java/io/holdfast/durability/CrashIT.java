@@ -67,7 +67,7 @@ class CrashIT {
     killAgainAndAgain(SECONDS / 2, serve);
     try (Stream<Path> files = Files.walk(directory)) {
       assertThat(files.map(file -> file.getFileName().toString())).as("what the host wrote")
-          .anyMatch(name -> name.matches("snapshot\\.\\d+_\\d+"));
+          .anyMatch(name -> name.matches("snapshot\\.\\d+_\\d+")).anyMatch(name -> name.startsWith("checkpoint"));
     }
   }
 

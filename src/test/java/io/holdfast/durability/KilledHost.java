@@ -3,6 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.Replays;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,7 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A {@code holdfast serve} that is killed and started again, always on the same data directory and port. */
+/**
+ * A {@code holdfast serve} that is killed and started again, always on the same data directory and port.
+ * It writes checkpoints all the time, and each that a kill leaves is compared with the log.
+ */
 final class KilledHost implements Victim {
   private static final long DEADLINE_S = 120;
   private static final int MOST_STARTS = 5;
@@ -58,7 +62,7 @@ final class KilledHost implements Victim {
   }
 
   private void launch() throws Exception {
-    List<String> command = HostJvm.command("-Xmx512m");
+    List<String> command = HostJvm.command("-Xmx512m", Replays.OFTEN);
     command.addAll(List.of("serve", "--python", "off", "--http", "off", "--bridge", "127.0.0.1:" + port));
     command.addAll(arguments);
     process = HoldfastProcess.startCommand(directory,
@@ -71,6 +75,7 @@ final class KilledHost implements Victim {
       up = new CompletableFuture<>();
     }
     process.kill().ended();
+    Replays.compare(directory.resolve("data/journal"));
   }
 
   @Override

@@ -223,7 +223,8 @@ final class ThreeHosts implements Victim {
         .toList());
     List<String> command = new ArrayList<>(network.on(host));
     command.addAll(List.of("sh", "-c", "exec \"$@\" 2>>" + log(host).getFileName(), "sh"));
-    List<String> java = HostJvm.command("-Xmx256m", "-Dhazelcast.logging.type=slf4j",
+    List<String> java = HostJvm.command("-Xmx256m", "-Dholdfast.test.checkpointEntries=100",
+        "-Dhazelcast.logging.type=slf4j",
         "-Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory",
         "-Dlogback.configurationFile=" + Path.of("conf", "logback.xml").toAbsolutePath());
     if (!patches.isEmpty()) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * Tells builds of Holdfast apart by their classes. The version would not: many builds have the same. Nor would the
@@ -46,7 +47,9 @@ final class Build {
     long all = 0;
     try (Stream<Path> files = Files.walk(classes)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-        all += CheckpointIndex.checksum(file);
+        CRC32 sum = new CRC32(); // as a jar has it
+        sum.update(Files.readAllBytes(file));
+        all += sum.getValue();
       }
     }
     return all;

@@ -144,7 +144,7 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     }
   }
 
-  static long checksum(Path file) throws IOException {
+  private static long checksum(Path file) throws IOException {
     CRC32C sum = new CRC32C();
     try (FileChannel in = FileChannel.open(file)) {
       ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, in.size() + 1));
