@@ -26,7 +26,7 @@ final class ActorCheckpoint {
 
   /** Blocks. Flushes go on meanwhile, and wait only until what they have written is copied again. */
   static void copy(ActorFile file, Path checkpoint, Runnable requireWanted) throws IOException {
-    if (!file.isUsed() && file.entries().isEmpty()) {
+    if (file.entries().isEmpty() && !file.isUsed()) { // in this order, because a flush may end in between
       return;
     }
     ActorMaps maps = file.whenFlushed(open -> open);

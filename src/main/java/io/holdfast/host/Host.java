@@ -75,6 +75,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -144,6 +145,7 @@ public final class Host implements Shareable {
   private final List<Clock.Timer> chores;
   private final long anonymousIdleMs;
   private final Journal journal;
+  private final AtomicLong nextCheckpointMs = new AtomicLong(Long.MIN_VALUE);
   private final Partitions partitions;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
@@ -584,7 +586,11 @@ public final class Host implements Shareable {
    * #stop} does this, too.
    */
   public Future<Void> handOver() {
-    return directory.handOver();
+    // Here, because clients are still connected: no lease runs out meanwhile. A stop may come here twice.
+    long nowMs = clock.nowMs();
+    Future<Void> checkpoint = nextCheckpointMs.getAndSet(nowMs + LONGEST_HAND_OVER_MS) > nowMs
+        ? Future.succeededFuture() : journal.checkpoint();
+    return checkpoint.isComplete() ? directory.handOver() : directory.handOver().eventually(() -> checkpoint);
   }
 
   /**
@@ -850,11 +856,11 @@ public final class Host implements Shareable {
     ledgers.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
-    return clock.atMost(LONGEST_HAND_OVER_MS, directory.handOver()).eventually(() -> { // else the others elect one
+    return clock.atMost(LONGEST_HAND_OVER_MS, handOver()).eventually(() -> { // else the others elect one
       router.close();
       return address.close();
-    }).eventually(journal::checkpoint).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason))
-        .eventually(journal::close).compose(ended -> directory.close()).eventually(partitions::close)
+    }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
+        .compose(ended -> directory.close()).eventually(partitions::close)
         .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
   }
 }

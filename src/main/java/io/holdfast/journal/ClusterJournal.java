@@ -78,7 +78,6 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
   private volatile JournalFile file;
   private volatile long bytes;
-  private volatile boolean isDeleted;
   private Future<Void> closed; // guarded by this; null until somebody closes it
   private Replica replica;
   private volatile int port; // 0 until others can connect
@@ -158,12 +157,14 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       setAddress(VoterIds.hostOf(id()), host, port);
       Shrinkage shrinkage = new Shrinkage(disk, System::nanoTime);
       disk.watchRoom(() -> {
-        checkpoints.makeWay();
         Ownership owner = server.owner();
         if (owner != null) {
           owner.snapshots().makeRoom();
         } else if (shrinkage.callsForSnapshot() && server.info().isPresent()) {
           server.shorten();
+        } else {
+          checkpoints.makeWay();
+          server.following().ifPresent(checkpoints::writeIfDue);
         }
         repair.tryAgain();
         server.arriving().look();
@@ -304,7 +305,9 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @ApiStatus.Internal
   @Override
   public Future<Void> checkpoint() {
-    return asOwner(owner -> owner.snapshots().checkpoint()).otherwiseEmpty();
+    Ownership owner = server.owner();
+    return owner != null ? owner.snapshots().checkpoint()
+        : server.following().map(checkpoints::catchUp).orElse(Future.succeededFuture());
   }
 
   // ---------------------------------------------------------------- the voters
@@ -521,7 +524,6 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   @ApiStatus.Internal
   public Future<Void> delete() {
-    isDeleted = true;
     return close().compose(over -> JournalThreads.call(first.worker, () -> {
       PartitionFiles.delete(first.disk.options().getDirectory(), first.partitions.closed(this));
       return null;
@@ -545,11 +547,8 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       if (owner != null) {
         owner.journal().end("the host has stopped; connect to another host, or try again later");
       }
-      server.close();
-      if (owner == null && !isDeleted && !repair.hasFailed()) {
-        server.lastCheckpoint().toCompletionStage().toCompletableFuture().join();
-      }
       checkpoints.close();
+      server.close();
       disk.stop();
       disk.scratch().close();
       lock.close(); // last, because then another process may use the directory

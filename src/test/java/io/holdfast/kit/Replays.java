@@ -10,6 +10,7 @@ import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.types.BuiltInTypes;
@@ -69,7 +70,9 @@ public final class Replays {
       replay.rest();
       JournalWalk.replay(disk.files(), Long.MAX_VALUE, entry -> { }, whole::replay, read -> { });
       assertThat(quick.sessions().records()).usingRecursiveComparison().isEqualTo(whole.sessions().records());
-      assertThat(quick.sessions().floors().keySet()).containsAll(whole.sessions().floors().keySet());
+      assertThat(whole.sessions().records()).as("the sessions with a lease that have made a change")
+          .allMatch(record -> !(record instanceof SessionOpened session) || quick.sessions().lives(session.session())
+              || !whole.sessions().lives(session.session()));
       Map<String, Long> floors = quick.sessions().floors();
       floors.keySet().retainAll(whole.sessions().floors().keySet());
       floors.replaceAll((session, floor) -> Math.max(floor, whole.sessions().floor(session)));

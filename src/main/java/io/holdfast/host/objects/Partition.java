@@ -246,14 +246,9 @@ public final class Partition implements Replica {
   /** A replay learns from the objects which sessions have made changes. It does not read the actors on disk here. */
   @Override
   public synchronized Optional<InHeap> inHeap() {
-    SessionRegistry registry = replayed == null ? ledger.registry() : replayed.sessions();
-    Map<String, Long> floors = registry.floors();
-    if (replayed == null) {
-      ledger.all().forEach(session -> floors.merge(session.id(), session.floor(), Math::max));
-    }
     List<StoredRecord> records = new ArrayList<>();
-    floors.forEach((id, floor) -> {
-      if (Sender.of(id) instanceof Sender.Client && !registry.hasEnded(id)) {
+    (replayed == null ? ledger.floorsInLog() : replayed.sessions().floors()).forEach((id, floor) -> {
+      if (Sender.of(id) instanceof Sender.Client) {
         records.add(new SessionFloor(id, floor));
       }
     });

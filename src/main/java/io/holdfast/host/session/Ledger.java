@@ -24,6 +24,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -140,6 +141,17 @@ public final class Ledger implements SessionLedger {
 
   public Stream<Session> all() {
     return sessions.values().stream();
+  }
+
+  /** Of the sessions that have not ended, and of which the log may know. */
+  public Map<String, Long> floorsInLog() {
+    Map<String, Long> floors = new TreeMap<>();
+    for (Session session : sessions.values()) {
+      if ((session.leaseMs() > 0 || session.mayBeInLog()) && !registry().hasEnded(session.id())) {
+        floors.put(session.id(), session.floor());
+      }
+    }
+    return floors;
   }
 
   /** Without those that are ending: on a full disk, they would keep all other clients out. */

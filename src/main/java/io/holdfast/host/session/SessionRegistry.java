@@ -63,7 +63,7 @@ public final class SessionRegistry {
     (hasEnded(id) ? ended : floors).merge(id, floor, Math::max);
   }
 
-  public boolean hasEnded(String id) {
+  boolean hasEnded(String id) {
     return ended.containsKey(id);
   }
 

@@ -62,9 +62,9 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     }
   }
 
-  /** Describes the files that the directory has now, and adds itself to them. */
-  public static CheckpointIndex write(Path directory, String writer, LogFiles log, TermIndex at, long upTo)
-      throws IOException {
+  /** Describes the files that the directory has now, and adds itself to them. @param requireWanted may throw */
+  public static CheckpointIndex write(Path directory, String writer, LogFiles log, TermIndex at, long upTo,
+      Runnable requireWanted) throws IOException {
     Mark mark = Mark.of(log, upTo);
     if (mark == null) {
       throw new CancellationException("the log of this host does not have entry " + upTo);
@@ -73,7 +73,7 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     try (Stream<Path> all = Files.list(directory)) {
       for (Path file : all.toList()) {
         OptionalLong known = ScratchDirectory.checksumInName(file.getFileName().toString());
-        files.put(file.getFileName().toString(), known.isPresent() ? known.getAsLong() : checksum(file));
+        files.put(file.getFileName().toString(), known.isPresent() ? known.getAsLong() : checksum(file, requireWanted));
       }
     }
     CheckpointIndex index = new CheckpointIndex(Build.ID, writer, at, mark, files);
@@ -109,7 +109,7 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     index.requireCurrent(log);
     for (Map.Entry<String, Long> file : index.files.entrySet()) {
       if (!Files.exists(directory.resolve(file.getKey()))
-          || checksum(directory.resolve(file.getKey())) != file.getValue()) {
+          || checksum(directory.resolve(file.getKey()), () -> { }) != file.getValue()) {
         throw new IOException("its file " + file.getKey() + " is damaged or missing");
       }
     }
@@ -144,11 +144,12 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     }
   }
 
-  private static long checksum(Path file) throws IOException {
+  private static long checksum(Path file, Runnable requireWanted) throws IOException {
     CRC32C sum = new CRC32C();
     try (FileChannel in = FileChannel.open(file)) {
       ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, in.size() + 1));
       while (in.read(buffer.clear()) >= 0) {
+        requireWanted.run();
         sum.update(buffer.flip());
       }
     }

@@ -67,6 +67,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
   private final UnappliedEntries unapplied = new UnappliedEntries();
   private final AtomicLong bytesReplayed = new AtomicLong();
+  private final Object replaying = new Object(); // a checkpoint of a follower has it, too
   private EntryReplay replay;
   private FollowerSnapshots snapshots;
   private boolean unreadable;
@@ -142,10 +143,16 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     return replay.whole().getIndex() > getLastAppliedTermIndex().getIndex();
   }
 
-  /** Of a follower that Ratis has closed. Called on any thread. See {@link Checkpoints#catchUp}. */
-  Future<Void> lastCheckpoint() {
-    return isClosed && !unreadable && !hasOwned && snapshots != null ? snapshots.lastCheckpoint()
-        : Future.succeededFuture();
+  /** A checkpoint of a follower holds up its replay, so it is given up when the host may have to lead. */
+  Checkpoints.Source following() {
+    return new Checkpoints.Source(replica, () -> replay.whole(), () -> Future.succeededFuture(replay.last()),
+        () -> !isClosed && !isReplacingState() && !unreadable && !hasOwned && !isAhead()
+            && !server.transport().candidacy().mayLead(),
+        task -> {
+          synchronized (replaying) {
+            task.run();
+          }
+        });
   }
 
   /** Replays everything up to the last applied entry, if this host has owned the log since it was last replayed. */
@@ -217,8 +224,6 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
         }
         if (!isAhead() && snapshots.isDue()) {
           server.shorten();
-        } else if (!isAhead() && !hasOwned) {
-          snapshots.checkpointIfDue();
         }
       }
     });
@@ -228,11 +233,14 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   /** Never throws: Ratis would close the log without telling anybody, or spin for ever if it is being closed. */
   private void read(Reading reading) {
     try {
-      if (!unreadable) {
-        reading.run();
+      synchronized (replaying) {
+        if (!unreadable) {
+          unreadable = true; // unless it ends well, and before a checkpoint could see what it has left
+          reading.run();
+          unreadable = false;
+        }
       }
     } catch (IOException | RuntimeException | Error e) {
-      unreadable = true;
       repair.cannotRead(e);
     }
   }
@@ -286,8 +294,8 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   /** Called on any thread. */
   @Override
   public void close() throws IOException {
-    replica.logClosed();
     isClosed = true;
+    replica.logClosed();
     super.close();
   }
 
@@ -366,8 +374,10 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     if (unreadable) {
       return RaftLog.INVALID_LOG_INDEX;
     }
-    if (owner == null && !isAhead()) {
-      snapshots.write();
+    synchronized (replaying) {
+      if (owner == null && !isAhead()) {
+        snapshots.write();
+      }
     }
     lookForSnapshot();
     return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.files.CacheEviction;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
 import io.holdfast.wire.ClusterIdentity;
@@ -186,10 +187,9 @@ public final class VoterServer {
         requests.incrementAndGet()));
   }
 
-  /** Call this after {@link #close}. See {@link VoterLog#lastCheckpoint}. */
-  public Future<Void> lastCheckpoint() {
-    VoterLog following = voterLog;
-    return following == null ? Future.succeededFuture() : following.lastCheckpoint();
+  /** For the checkpoints of a follower; empty if this host has no log. */
+  public Optional<Checkpoints.Source> following() {
+    return Optional.ofNullable(voterLog).map(VoterLog::following);
   }
 
   /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */

@@ -55,7 +55,7 @@ public final class Checkpoints {
   private static final int REST = 20;
   /** Before a stop or a hand-over, it is worth a log that is so many times shorter than usual. */
   private static final int SOONER = 16;
-  private static final long LONGEST_WAIT_MS = 5_000;
+  private static final long LONGEST_WAIT_MS = 3_000;
   private static final long LOOK_EVERY_MS = 10;
 
   /**
@@ -64,9 +64,10 @@ public final class Checkpoints {
    * @param at the last entry that all of the replica has
    * @param committed waits until all changes so far are, and gives the last entry of the log by then
    * @param isWanted false to give it up
+   * @param alone runs a task while nothing is replayed
    */
   public record Source(Replica replica, Supplier<TermIndex> at, Supplier<Future<Long>> committed,
-      BooleanSupplier isWanted) {
+      BooleanSupplier isWanted, Executor alone) {
   }
 
   private final JournalDisk disk;
@@ -85,6 +86,7 @@ public final class Checkpoints {
   private volatile long restUntilNs = System.nanoTime();
   private volatile boolean isOutdated; // by a snapshot
   private volatile boolean isClosed;
+  private Future<Void> catchingUp = Future.succeededFuture(); // guarded by this
   private boolean hasFailed; // guarded by files
 
   /** @param writer who writes the log; no other uses the checkpoint */
@@ -126,6 +128,8 @@ public final class Checkpoints {
         return null;
       } else if (wasLost) {
         throw new IOException("a scratch file was damaged");
+      } else if (!disk.room().forCalls()) {
+        throw new IOException("the disk is full");
       }
       long beganNs = System.nanoTime();
       index = index != null ? index : CheckpointIndex.read(finished, writer.get(), disk.files());
@@ -141,6 +145,7 @@ public final class Checkpoints {
       throw e;
     } catch (IOException | RuntimeException e) {
       deleteQuietly(finished);
+      disk.room().look();
       log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
           finished.getParent(), e.getMessage());
       return null;
@@ -161,6 +166,8 @@ public final class Checkpoints {
       costBytes = costOf(finished);
       bytes.set(0);
       entries.set(0);
+    } catch (HeapTooSmall e) {
+      throw e;
     } catch (IOException | RuntimeException e) {
       replica.begin();
       throw new IOException("it cannot be read (" + e.getMessage() + ")", e);
@@ -190,7 +197,7 @@ public final class Checkpoints {
         && !disk.scratch().hasLoss();
   }
 
-  public boolean isDue() {
+  private boolean isDue() {
     return (latest != null || isWorthwhile()) && (isOutdated || entries.get() >= ENTRIES_OF_TESTS
         || bytes.get() >= Math.max(leastBytes(), costBytes) && System.nanoTime() - restUntilNs >= 0);
   }
@@ -201,7 +208,7 @@ public final class Checkpoints {
 
   /** Called regularly. The journal and its next snapshot need the room more. Blocks for a moment. */
   public void makeWay() {
-    if (latest != null && (lacksRoom(0) || disk.scratch().hasLoss()) && files.tryLock()) {
+    if (latest != null && (lacksRoom(false) || disk.scratch().hasLoss()) && files.tryLock()) {
       try {
         delete();
         disk.room().look();
@@ -211,42 +218,53 @@ public final class Checkpoints {
     }
   }
 
-  private boolean lacksRoom(long moreBytes) {
-    return !disk.room().forCalls()
-        || disk.room().bytes() < disk.room().neededFor(disk.scratch().dataBytes() + moreBytes);
+  /** @param forAnother whether there must also be room for the next checkpoint, and for a start to copy that */
+  private boolean lacksRoom(boolean forAnother) {
+    long snapshot = Math.max(disk.scratch().dataBytes(), snapshotBytes());
+    long another = forAnother ? 2 * (snapshot - disk.scratch().factBytes()) : 0;
+    return !disk.room().forCalls() || disk.room().bytes() < disk.room().neededFor(snapshot + another);
   }
 
-  /** For a leader, whose objects go on meanwhile. */
-  void writeIfDue(Source source) {
+  private long snapshotBytes() {
+    try {
+      Path snapshot = disk.files().snapshot();
+      return snapshot == null ? 0 : Files.size(snapshot);
+    } catch (IOException | UncheckedIOException replacedMeanwhile) {
+      return 0;
+    }
+  }
+
+  /** Returns at once. */
+  public void writeIfDue(Source source) {
     if (isDue() && isPlanned.compareAndSet(false, true)) {
       thread.execute(() -> {
-        write(source);
+        source.alone.execute(() -> write(source));
         isPlanned.set(false);
       });
     }
   }
 
   /** Before a stop or a hand-over. Completes when there is a recent checkpoint, or after some seconds. Never fails. */
-  public Future<Void> catchUp(Source source) {
-    if (!isBehind()) {
-      return Future.succeededFuture();
+  public synchronized Future<Void> catchUp(Source source) {
+    if (catchingUp.isComplete() && isBehind()) {
+      Promise<Void> over = Promise.promise();
+      catchingUp = over.future();
+      CompletableFuture.runAsync(() -> source.alone.execute(() -> {
+        if (isBehind()) { // else one that was under way has done it
+          write(source);
+        }
+      }), thread).orTimeout(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> over.complete());
     }
-    Future<Void> written = JournalThreads.call(thread, () -> {
-      if (isBehind()) { // else one that was under way has done it
-        write(source);
-      }
-      return null;
-    });
-    Promise<Void> over = Promise.promise();
-    written.onComplete(done -> over.tryComplete());
-    CompletableFuture.delayedExecutor(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run).execute(over::tryComplete);
-    return over.future();
+    return catchingUp;
   }
 
   // ---------------------------------------------------------------- writing
 
-  /** Blocks. Never throws. */
-  public void write(Source source) {
+  /** Never throws. */
+  private void write(Source source) {
+    if (isClosed || !source.isWanted.getAsBoolean()) {
+      return;
+    }
     files.lock();
     long beganNs = System.nanoTime();
     long bytesBefore = bytes.getAndSet(0);
@@ -256,10 +274,7 @@ public final class Checkpoints {
     Runnable releaseFiles = disk.scratch().keepForSnapshot();
     try {
       requireWanted(source);
-      if (!isWorthwhile() || lacksRoom(2 * (disk.scratch().dataBytes() - disk.scratch().factBytes()))) {
-        if (wasOutdated) {
-          delete();
-        }
+      if (!isWorthwhile() || lacksRoom(true)) {
         throw new CancellationException("it would not pay, or the disk has no room");
       }
       putToUse(draft(source));
@@ -271,6 +286,9 @@ public final class Checkpoints {
           + "lost, but the next start may take longer", finished.getParent(), e.toString());
       hasFailed |= isFault;
       deleteQuietly(unfinished);
+      if (wasOutdated && !isClosed) {
+        delete();
+      }
     } finally {
       releaseFiles.run();
       restUntilNs = System.nanoTime() + REST * Math.max(System.nanoTime() - beganNs, LOOK_EVERY_MS * 1_000_000);
@@ -291,11 +309,12 @@ public final class Checkpoints {
       for (; next.isPresent(); next = await(heap.objects().next(), source)) {
         Captured object = next.get();
         if (object.facts() == null) {
-          throw new CancellationException("'" + object.made().object() + "' is broken");
+          throw new IOException("'" + object.made().object() + "' is broken; restart this host, or drop that object");
         }
         out.object(new Kept(object.made(), object.factNumber(), object.sessions(), object.latest(), object.answers()));
         object.encodeTo(unfinished, fact -> {
           requireWanted(source);
+          disk.room().taken(fact.length);
           out.fact(fact);
         });
       }
@@ -303,7 +322,7 @@ public final class Checkpoints {
     }
     await(heap.files().copyTo(unfinished, () -> requireWanted(source)), source);
     long upTo = await(source.committed.get(), source);
-    return CheckpointIndex.write(unfinished, writer.get(), disk.files(), at, upTo);
+    return CheckpointIndex.write(unfinished, writer.get(), disk.files(), at, upTo, () -> requireWanted(source));
   }
 
   private void putToUse(CheckpointIndex index) throws IOException {

@@ -36,22 +36,6 @@ public final class FollowerSnapshots {
     this.mayLead = mayLead;
   }
 
-  /** Blocks, as {@link #write} does. */
-  public void checkpointIfDue() {
-    if (checkpoints.isDue() && !mayLead.getAsBoolean()) {
-      checkpoints.write(source(() -> !mayLead.getAsBoolean()));
-    }
-  }
-
-  /** Nothing is replayed any more. See {@link Checkpoints#catchUp}. */
-  public Future<Void> lastCheckpoint() {
-    return checkpoints.catchUp(source(() -> true));
-  }
-
-  private Checkpoints.Source source(BooleanSupplier isWanted) {
-    return new Checkpoints.Source(replica, replayed::whole, () -> Future.succeededFuture(replayed.last()), isWanted);
-  }
-
   /** Whether it is time for a snapshot. If so, this counts as a try. */
   public boolean isDue() {
     // A full disk does not wait for the size of the latest snapshot: most of its data may have been removed since.
@@ -93,7 +77,6 @@ public final class FollowerSnapshots {
     if (written.succeeded()) {
       replayed.replacedBy(written.result());
       checkpoints.outdate();
-      checkpointIfDue();
     }
   }
 }

@@ -73,8 +73,8 @@ public final class Snapshots {
     this.shortener = shortener;
     shrinkage = new Shrinkage(disk, System::nanoTime);
     this.checkpoints = checkpoints;
-    ofCheckpoints = new Checkpoints.Source(replica, () -> whole, () -> queue.barrier().map(kept -> stored),
-        queue::isOpen);
+    ofCheckpoints = new Checkpoints.Source(replica, () -> whole, () -> queue.allStored().map(kept -> stored),
+        queue::isOpen, Runnable::run);
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
     entries = replayed.entries();

@@ -258,6 +258,11 @@ public final class RecordQueue {
     return append(NOTHING, Runnable::run, WhenFull.GIVES_UP);
   }
 
+  /** As {@link #barrier}, but also for those. */
+  public Future<Void> allStored() {
+    return append(NOTHING, Runnable::run, WhenFull.WAITS);
+  }
+
   /** Waits for an entry, but not for records that find no room on the disk: an empty one nearly always does. */
   Future<Void> confirm() {
     return append(NOTHING, Runnable::run, WhenFull.OVERTAKES);
