@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class Restarts {
   private static final String AGAINST = System.getProperty("bench.against", "");
   private static final String JAVA_OPTIONS = "-Xmx256m " + System.getenv().getOrDefault("HOLDFAST_JAVA_OPTS", "");
-  private static final Path OWN = Path.of(HostProcess.LAUNCHER);
+  private static final Path OWN = Path.of("holdfast").toAbsolutePath();
 
   private interface Step {
     void run() throws Exception;
