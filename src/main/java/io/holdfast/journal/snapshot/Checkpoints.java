@@ -55,7 +55,7 @@ public final class Checkpoints {
   private static final int REST = 20;
   /** Before a stop or a hand-over, it is worth a log that is so many times shorter than usual. */
   private static final int SOONER = 16;
-  private static final long LONGEST_WAIT_MS = 3_000;
+  private static final long LONGEST_WAIT_MS = 4_000;
   private static final long LOOK_EVERY_MS = 10;
 
   /**
