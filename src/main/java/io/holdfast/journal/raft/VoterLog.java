@@ -145,7 +145,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   /** A checkpoint of a follower holds up its replay, so it is given up when the host may have to lead. */
   Checkpoints.Source following() {
-    return new Checkpoints.Source(replica, () -> replay.whole(), () -> Future.succeededFuture(replay.last()),
+    return new Checkpoints.Source(replica, () -> snapshots.position(), () -> Future.succeededFuture(replay.last()),
         () -> !isClosed && !isReplacingState() && !unreadable && !hasOwned && !isAhead()
             && !server.transport().candidacy().mayLead(),
         task -> {

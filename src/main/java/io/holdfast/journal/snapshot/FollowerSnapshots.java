@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -49,6 +50,15 @@ public final class FollowerSnapshots {
     return due;
   }
 
+  /**
+   * Where a snapshot or a checkpoint stands that begins now. It also gets the protocol and the numbers of the log,
+   * because there may be no later entry from which the next start could learn them.
+   */
+  public TermIndex position() {
+    disk.head().follow(replayed.protocol(), replayed.numbers());
+    return replayed.whole();
+  }
+
   /** Writes a snapshot of what was replayed. Blocks until it is complete or given up. */
   public void write() throws IOException {
     if (replayed.whole().getIndex() < 0 || mayLead.getAsBoolean()) {
@@ -56,7 +66,7 @@ public final class FollowerSnapshots {
       triedEntries = 0;
       return;
     }
-    SnapshotRun run = new SnapshotRun(disk, replica, Future::succeededFuture, replayed.whole());
+    SnapshotRun run = new SnapshotRun(disk, replica, Future::succeededFuture, position());
     Future<Long> written = run.run();
     CountDownLatch over = new CountDownLatch(1);
     written.onComplete(done -> over.countDown());

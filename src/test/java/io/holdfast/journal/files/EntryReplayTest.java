@@ -3,6 +3,7 @@ package io.holdfast.journal.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryReplica;
 import io.holdfast.journal.Records;
 import io.holdfast.journal.format.Entry;
@@ -12,6 +13,8 @@ import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.journal.snapshot.FollowerSnapshots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +80,18 @@ class EntryReplayTest {
     assertThat(replay.whole()).isEqualTo(TermIndex.valueOf(3, 10));
     assertThat(replay.numbers()).as("the highest").isEqualTo(70);
     assertThat(replay.bytes()).isEqualTo(data.length);
+  }
+
+  @Test
+  void theSnapshotOfAFollowerHasTheHighestNumberThatALeaderHasGiven() throws IOException {
+    JournalDisk disk = new JournalDisk(new JournalOptions(directory), new LogHead(1, 0), () -> Long.MAX_VALUE,
+        Runnable::run);
+    replay.entry(entry(3, 0, records(3, 900, Records.made("ann", 1))));
+    new FollowerSnapshots(disk, replica, replay, new Checkpoints(disk, () -> ""), () -> false).write();
+    disk.stop();
+    EntryReplay next = new EntryReplay(files, record -> { }, bytes -> { });
+    assertThat(next.snapshot()).isEqualTo(TermIndex.valueOf(3, 0));
+    assertThat(next.numbers()).isEqualTo(900);
   }
 
   @Test
