@@ -51,7 +51,19 @@ public final class ActorNames {
   }
 
   private static String escape(String key) {
-    return ESCAPED.matcher(key).replaceAll(found -> BYTES.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+    return isPlain(key) ? key
+        : ESCAPED.matcher(key).replaceAll(found -> BYTES.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Whether it is ASCII that needs no escapes. Most keys are, and each load of an actor would pay for the patterns. */
+  private static boolean isPlain(String key) {
+    for (int i = 0; i < key.length(); i++) {
+      char c = key.charAt(i);
+      if (c < ' ' || c > '~' || c == '%' || c == '*' || c == '\\' || c == '\'' || c == '"') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** What stands before the first slash; null if there is none. */
@@ -66,7 +78,7 @@ public final class ActorNames {
       throw new BadArguments("'" + name + "' is not the name of an actor; that is TYPE/KEY");
     }
     String written = name.substring(name.indexOf('/') + 1);
-    String key = ESCAPES.matcher(written).replaceAll(found ->
+    String key = isPlain(written) ? written : ESCAPES.matcher(written).replaceAll(found ->
         Matcher.quoteReplacement(new String(BYTES.parseHex(found.group()), StandardCharsets.UTF_8)));
     String right = of(type(name), key);
     if (!right.equals(name)) {

@@ -27,19 +27,19 @@ public final class EntryModel {
       UUID.class, URI.class);
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 
-  private final Class<?> type;
+  private final JavaType type;
   private final Conversion conversion;
   private final boolean isImmutable;
 
   private EntryModel(Class<?> type) {
-    this.type = type;
+    this.type = TYPES.constructType(type);
     try {
-      conversion = new Conversions(Conversions.TypeUse.ANY).of(TYPES.constructType(type));
+      conversion = new Conversions(Conversions.TypeUse.ANY).of(this.type);
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException(type.getName() + " contains itself; declare the nested component as "
           + "io.holdfast.value.Value", e);
     }
-    isImmutable = isImmutable(TYPES.constructType(type), new HashSet<>());
+    isImmutable = isImmutable(this.type, new HashSet<>());
   }
 
   /** @throws IllegalArgumentException if no object of the class has a value */
@@ -87,7 +87,7 @@ public final class EntryModel {
   /** Throws as {@link #toValue}, and if the class lacks a component that the value has. */
   public Object toJava(Value stored) {
     UnknownComponents.first(stored, type).ifPresent(name -> {
-      throw new IllegalStateException(type.getSimpleName() + " does not have the component " + name);
+      throw new IllegalStateException(type.getRawClass().getSimpleName() + " does not have the component " + name);
     });
     return conversion.toJava(stored);
   }

@@ -38,6 +38,7 @@ public final class StateModel {
   private final Class<?> type;
   private final long version;
   private final Class<?> recordClass;
+  private final JavaType recordType;
   private final Conversion shape;
   private final boolean showsChanges;
   private final boolean isImmutable;
@@ -54,7 +55,8 @@ public final class StateModel {
     this.isOfActor = isOfActor;
     recordClass = record;
     shape = shapeOf(record);
-    showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
+    recordType = TypeFactory.defaultInstance().constructType(record);
+    showsChanges = RoundTrip.showsChanges(recordType);
     isImmutable = ClassFields.isFlat(record)
         && Arrays.stream(record.getRecordComponents()).noneMatch(component -> component.getType().isArray());
     upgrades = Arrays.stream(type.getMethods())
@@ -405,7 +407,7 @@ public final class StateModel {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
-      UnknownComponents.first(parts, recordClass).ifPresent(name -> {
+      UnknownComponents.first(parts, recordType).ifPresent(name -> {
         throw new IllegalStateException("its record does not have the component " + name + "; run the class that has "
             + "it, or raise @StateVersion and implement upgrade()");
       });

@@ -8,9 +8,12 @@ import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,40 +51,48 @@ final class UnknownComponents {
   }
 
   /** The name of one such component; empty if there is none. */
-  static Optional<Value> first(Value stored, Class<?> record) {
-    return in(stored, TYPES.constructType(record)).findFirst();
+  static Optional<Value> first(Value stored, JavaType type) {
+    List<Value> unknown = new ArrayList<>(0);
+    in(stored, type, unknown::add);
+    return unknown.isEmpty() ? Optional.empty() : Optional.of(unknown.get(0));
   }
 
-  private static Stream<Value> in(Value stored, JavaType type) {
+  private static void in(Value stored, JavaType type, Consumer<Value> unknown) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
-      return in(stored, type.containedTypeOrUnknown(0));
+      in(stored, type.containedTypeOrUnknown(0), unknown);
     } else if (stored instanceof ListValue list && type.isContainerType()) {
-      return list.items().stream().flatMap(item -> in(item, type.getContentType()));
-    } else if (!(stored instanceof DictValue dict)) {
-      return Stream.empty();
+      list.items().forEach(item -> in(item, type.getContentType(), unknown));
+    } else if (!(stored instanceof DictValue dict) || Value.class.isAssignableFrom(raw)) {
+      return;
     } else if (type.isMapLikeType()) {
-      return dict.entries().values().stream().flatMap(item -> in(item, type.getContentType()));
-    } else if (raw.isRecord() && !Value.class.isAssignableFrom(raw)) {
-      return inRecord(dict, type);
-    } else if (!Value.class.isAssignableFrom(raw) && SealedConversion.isOne(raw)) {
-      return recordsOf(raw).filter(kind -> Value.of(Names.snakeCase(kind.getSimpleName())).equals(dict.get(KIND)))
-          .flatMap(kind -> inRecord(dict, TYPES.constructSpecializedType(type, kind)))
-          .filter(name -> !name.equals(Value.of(KIND)));
+      dict.entries().values().forEach(item -> in(item, type.getContentType(), unknown));
+    } else if (raw.isRecord()) {
+      inRecord(dict, type, unknown);
+    } else if (SealedConversion.isOne(raw)) {
+      recordsOf(raw).filter(kind -> Value.of(Names.snakeCase(kind.getSimpleName())).equals(dict.get(KIND)))
+          .forEach(kind -> inRecord(dict, TYPES.constructSpecializedType(type, kind), name -> {
+            if (!name.equals(Value.of(KIND))) {
+              unknown.accept(name);
+            }
+          }));
     }
-    return Stream.empty();
   }
 
-  private static Stream<Value> inRecord(DictValue stored, JavaType record) {
+  private static void inRecord(DictValue stored, JavaType record, Consumer<Value> unknown) {
     Map<Value, Type> components = COMPONENTS.get(record.getRawClass());
     if (components == null) { // its annotations may write any entries
-      return Stream.empty();
+      return;
     }
-    return stored.entries().entrySet().stream().filter(part -> part.getValue() != NoneValue.NONE).flatMap(part -> {
+    for (Map.Entry<Value, Value> part : stored.entries().entrySet()) {
       Type declared = components.get(part.getKey());
-      return declared == null ? Stream.of(part.getKey())
-          : in(part.getValue(), TYPES.resolveMemberType(declared, record.getBindings()));
-    });
+      Value value = part.getValue();
+      if (declared == null && value != NoneValue.NONE) {
+        unknown.accept(part.getKey());
+      } else if (value instanceof DictValue || value instanceof ListValue) { // to resolve a type is slow
+        in(value, TYPES.resolveMemberType(declared, record.getBindings()), unknown);
+      }
+    }
   }
 
   private static Stream<Class<?>> recordsOf(Class<?> sealed) {
