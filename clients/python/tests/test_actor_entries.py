@@ -68,6 +68,8 @@ class EntriesTest(unittest.TestCase):
                 (TypeError, "type int, not str", lambda a: "1" in a.books),
                 (TypeError, "type str, not int", lambda a: a.named.keys(after=1)),
                 (TypeError, "no prefix", lambda a: a.books.keys(prefix="1")),
+                (TypeError, "whether it is empty", lambda a: bool(a.books.keys(start=9))),
+                (RuntimeError, "were cleared before", lambda a: list((a.books.items(limit=1), a.books.clear())[0])),
                 (BadArguments, "limit is", lambda a: a.books.keys(limit=-1)),
                 (KeyError, "2", lambda a: a.books.__delitem__(2)),
                 (TypeError, "cannot be None", lambda a: a.books.update({2: None})),
@@ -142,6 +144,13 @@ class EntriesTest(unittest.TestCase):
         self.assertRaisesRegex(TypeError, "no constructor", Entries)
         ActorKit(actor_with({"a": Entries[NewType("Seat", int), int], "b": "holdfast.Entries[str, Book]"},
                             __module__=__name__), 1)
+
+    def test_a_dataclass_is_told_how_to_declare_them(self) -> None:
+        hints = {"books": Entries[int, str]}
+        with self.assertRaisesRegex(TypeError, "init=False"):
+            ActorKit(dataclasses.dataclass(actor_with(hints)), 1)
+        kit = ActorKit(dataclasses.dataclass(actor_with(hints, books=dataclasses.field(init=False))), 1)
+        self.assertEqual("tea", do(kit.actor.run, lambda a: a.books.setdefault(1, "tea")))
 
     def test_other_versions_of_the_class(self) -> None:
         @dataclasses.dataclass

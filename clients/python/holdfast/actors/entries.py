@@ -132,6 +132,7 @@ class _Scan(Iterator[Any]):
                  through: Any = None, before: Any = None, prefix: Optional[str] = None, reverse: bool = False,
                  limit: Optional[int] = None) -> None:
         self._entries, self._part, self._left = entries, part, limit
+        self._has_begun = False
         with entries._call as call:
             draft = self._draft = call.drafts[entries._name]
         if limit is not None and (type(limit) is not int or limit < 0):
@@ -143,7 +144,12 @@ class _Scan(Iterator[Any]):
         self._found = draft.scan(Range._make([*bounds, bool(reverse)]), limit)
 
     def __next__(self) -> Any:
-        if self._entries._call.to_read(self._entries._name) is not self._draft or self._left == 0:  # it was cleared
+        was_cleared = self._entries._call.to_read(self._entries._name) is not self._draft
+        if was_cleared and not self._has_begun:
+            raise RuntimeError("the entries %s were cleared before this range was read; make a list() of it first"
+                               % (self._draft.form,))
+        self._has_begun = True
+        if was_cleared or self._left == 0:
             raise StopIteration
         key, stored = next(self._found)
         if self._left is not None:
@@ -152,6 +158,10 @@ class _Scan(Iterator[Any]):
             return key
         value = self._draft.get(key, stored)
         return value if self._part == _VALUES else (key, value)
+
+    def __bool__(self) -> NoReturn:
+        raise TypeError("a range of the entries %s does not know whether it is empty; make a list() of it, with limit=1"
+                        % (self._draft.form,))
 
     def __reduce__(self) -> NoReturn:
         self._entries.__reduce__()
@@ -249,6 +259,9 @@ def _form(kind: Any, name: str, hint: Any) -> EntryForm:
     member = vars(owner).get(name)
     if name in kind._methods or "_holdfast_method" in vars(owner):
         raise refusal("have the name of a method; rename them")
+    field = getattr(kind, "__dataclass_fields__", {}).get(name)
+    if field and field.init and not isinstance(field.default, _Attribute) and kind._factory is None:
+        raise refusal("are no argument of a dataclass; declare them with = field(init=False)")
     # The default of a base class does not count if that has the name in its state.
     if not isinstance(member, _Attribute) and is_entries(typing.get_type_hints(owner).get(name)):
         raise refusal("cannot have a default: they begin empty. Remove it")
