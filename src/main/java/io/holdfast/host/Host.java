@@ -589,8 +589,8 @@ public final class Host implements Shareable {
     // Here, because clients are still connected: no lease runs out meanwhile. A stop may come here twice.
     long nowMs = clock.nowMs();
     Future<Void> checkpoint = nextCheckpointMs.getAndSet(nowMs + LONGEST_HAND_OVER_MS) > nowMs
-        ? Future.succeededFuture() : journal.checkpoint();
-    return checkpoint.isComplete() ? directory.handOver() : directory.handOver().eventually(() -> checkpoint);
+        ? Future.succeededFuture() : partitions.checkpoint();
+    return checkpoint.compose(written -> directory.handOver());
   }
 
   /**

@@ -6,7 +6,6 @@ import io.holdfast.cli.ShopExample;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
@@ -50,7 +49,7 @@ class ActorsInClusterIT {
     cluster.add(3, "--expect", "3", "--config", settings.toString(), "--classpath", classes.toString(), "--actors",
         "shop.CartActor,shop.StockActor", "--declare", "abandoned=queue", "--deploy", "ann=shop.Employee", "--deploy",
         "bob=shop.Employee");
-    cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m " + Replays.OFTEN));
+    cluster.hosts().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=" + Replays.OFTEN)));
     cluster.startAll();
     objects = cluster.connect(vertx, cluster.others().get(0), cluster.others().get(1), cluster.owner());
     Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");

@@ -186,7 +186,7 @@ final class Balancer {
       case ADD -> core.voters.giveVote(peers.nodeOf(who)
           .orElseThrow(() -> new Unavailable("the leader of partition " + core.index + " cannot reach host " + who)));
       case REMOVE -> core.voters.remove(who);
-      case LEAD -> core.succession.handOver(who).compose(voted -> core.whenLed());
+      case LEAD -> core.succession.move(who).compose(voted -> core.whenLed());
     };
   }
 

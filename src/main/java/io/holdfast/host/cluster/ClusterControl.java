@@ -355,7 +355,7 @@ public final class ClusterControl {
         throw new BadArguments(shown(next) + " " + lack + "; deploy it there, or choose another host");
       });
       // The log of this host may hear of the next leader later than its link, or give up just before that one wins.
-      return succession.handOver(next.id()).transform(voted -> first.whenLed().compose(serves ->
+      return succession.move(next.id()).transform(voted -> first.whenLed().compose(serves ->
           voted.succeeded() || next.node().equals(leadership.leader()) ? Future.succeededFuture(next.id())
               : Future.failedFuture(new Unavailable((leadership.serving() != null ? "the objects stay where they are: "
                   : "another host has taken the objects: ") + voted.cause().getMessage()))));

@@ -202,13 +202,15 @@ final class Succession {
     return better.isPresent();
   }
 
+  /** As {@link #handOver}, after a checkpoint. So this node need not read its log again, and still serves meanwhile. */
+  Future<Void> move(String voter) {
+    Future<Void> checkpoint = copy.log() == null ? Future.succeededFuture() : copy.log().checkpoint();
+    return checkpoint.isComplete() ? handOver(voter) : checkpoint.compose(written -> clock.ask(() -> handOver(voter)));
+  }
+
   /** Hands the objects over to that voter. Fails if this node keeps them. */
   Future<Void> handOver(String voter) {
-    Supplier<Future<Void>> now =
-        () -> handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
-    // It still serves meanwhile, and need not read its log again afterwards.
-    Future<Void> checkpoint = copy.log() == null ? Future.succeededFuture() : copy.log().checkpoint();
-    return checkpoint.isComplete() ? now.get() : checkpoint.compose(written -> clock.ask(now));
+    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
   }
 
   private Future<Void> handOver(Term term, String voter) {

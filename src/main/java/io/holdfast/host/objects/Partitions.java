@@ -83,6 +83,12 @@ public final class Partitions {
         .mapToLong(Scratch::factBytes).sum();
   }
 
+  /** {@link Journal#checkpoint} of each. */
+  public Future<Void> checkpoint() {
+    return Future.join(copies.values().stream().map(copy -> copy.services().journal().checkpoint()).toList())
+        .mapEmpty();
+  }
+
   /** Why a partition that this host leads takes no changes now; empty if all do. */
   public Optional<String> refusal() {
     return copies.entrySet().stream().filter(copy -> directory.leads(copy.getKey()))

@@ -103,10 +103,10 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
   /** Checks all files, and that they belong to this log. @throws IOException saying why they cannot be used */
   public static CheckpointIndex read(Path directory, String writer, LogFiles log) throws IOException {
     CheckpointIndex index = read(directory.resolve(NAME));
+    index.requireCurrent(log);
     if (!index.writer.equals(writer) || !index.upTo.equals(Mark.of(log, index.upTo.index))) {
       throw new IOException("it is of another log, or the log has lost its end");
     }
-    index.requireCurrent(log);
     for (Map.Entry<String, Long> file : index.files.entrySet()) {
       if (!Files.exists(directory.resolve(file.getKey()))
           || checksum(directory.resolve(file.getKey()), () -> { }) != file.getValue()) {
