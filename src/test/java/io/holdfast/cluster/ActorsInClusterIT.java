@@ -49,7 +49,9 @@ class ActorsInClusterIT {
     cluster.add(3, "--expect", "3", "--config", settings.toString(), "--classpath", classes.toString(), "--actors",
         "shop.CartActor,shop.StockActor", "--declare", "abandoned=queue", "--deploy", "ann=shop.Employee", "--deploy",
         "bob=shop.Employee");
-    cluster.hosts().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=" + Replays.OFTEN)));
+    // A follower replays nothing during a checkpoint, and this setting takes away its rest between two. With far fewer
+    // entries, one that comes back would hardly get to replay at all.
+    cluster.hosts().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=-Dholdfast.test.checkpointEntries=500")));
     cluster.startAll();
     objects = cluster.connect(vertx, cluster.others().get(0), cluster.others().get(1), cluster.owner());
     Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
