@@ -12,6 +12,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
@@ -24,8 +25,11 @@ import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +66,7 @@ class CheckpointTest {
   private final HostOptions options = new HostOptions();
   private long snapshotBytes = Integer.MAX_VALUE;
   private volatile boolean stopsWithCheckpoint = true;
+  private volatile Runnable whenCheckpointBegins = () -> { };
   private DiskJournal journal;
   private Host host;
   private String actors;
@@ -93,15 +98,39 @@ class CheckpointTest {
     logged.list.clear();
     journal = DiskJournal.open(new JournalOptions(path("")).setSpillBytes(2_000).setSnapshotBytes(snapshotBytes),
         new DiskJournal.Surroundings(System::currentTimeMillis, room::get, Runnable::run, told -> { }));
-    Journal given = (Journal) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Journal.class},
-        (proxy, method, arguments) -> method.getName().equals("checkpoint") && !stopsWithCheckpoint
-            ? Future.succeededFuture() : method.invoke(journal, arguments));
+    Journal given = proxy(Journal.class, (proxy, method, arguments) -> switch (method.getName()) {
+      case "checkpoint" -> stopsWithCheckpoint ? journal.checkpoint() : Future.succeededFuture();
+      case "start" -> journal.start(watched((Replica) arguments[0]));
+      default -> method.invoke(journal, arguments);
+    });
     host = await(Host.start(vertx, options.setJournal(given)));
     actors = await(vertx.deployVerticle(Actors.of(RoomActor.class)));
     synchronized (logged) {
       return logged.list.stream().map(ILoggingEvent::getFormattedMessage)
           .filter(line -> line.contains(directory.toString()) && !line.contains("unfinished")).toList();
     }
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private Replica watched(Replica replica) {
+    return proxy(Replica.class, (proxy, method, arguments) -> {
+      if (method.getName().equals("inHeap")) {
+        whenCheckpointBegins.run();
+      }
+      try {
+        return method.invoke(replica, arguments);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    });
+  }
+
+  private void awaitSnapshot() {
+    Events.until(() -> path("raft").resolve(LogFiles.GROUP + "/sm").toFile()
+        .list((in, name) -> !name.endsWith("unfinished")).length > 0, "a snapshot");
   }
 
   private void stop() {
@@ -136,7 +165,7 @@ class CheckpointTest {
   void aStartReadsNoSnapshotAndGoesOnInTheSameLog() throws IOException {
     snapshotBytes = 10_000;
     fill();
-    Events.until(() -> path("raft").resolve(LogFiles.GROUP + "/sm").toFile().list().length > 0, "a snapshot");
+    awaitSnapshot();
     stop();
     snapshotBytes = Integer.MAX_VALUE;
     Path snapshot = new LogFiles(path("")).snapshot();
@@ -152,6 +181,29 @@ class CheckpointTest {
     assertThat(start()).isEmpty();
     requireAllThere();
     assertThat(await(post(1, "third"))).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void aStopWaitsForTheCheckpointThatIsBeingWritten() {
+    fill();
+    stop();
+    snapshotBytes = 500_000;
+    start();
+    Promise<Void> begun = Promise.promise();
+    Promise<Void> goOn = Promise.promise();
+    whenCheckpointBegins = () -> {
+      begun.tryComplete();
+      await(goOn.future());
+    };
+    await(send("jobs", "put", "x".repeat(600_000))); // its snapshot makes the last checkpoint useless
+    await(begun.future());
+    awaitSnapshot();
+    Future<Void> beforeStop = journal.checkpoint();
+    boolean waits = !beforeStop.isComplete();
+    goOn.complete();
+    stop();
+    assertThat(waits).isTrue();
+    assertThat(start()).singleElement().asString().contains(READ);
   }
 
   @Test
@@ -226,8 +278,7 @@ class CheckpointTest {
     snapshotBytes = 10_000;
     start();
     await(send("jobs", "put", "x".repeat(20_000)));
-    Events.until(() -> path("raft").resolve(LogFiles.GROUP + "/sm").toFile()
-        .list((in, name) -> !name.endsWith("unfinished")).length > 0, "a snapshot");
+    awaitSnapshot();
     stop();
     Files.move(path("checkpoint"), directory.resolve("later"));
     Files.move(earlier.resolve("checkpoint"), path("checkpoint"));

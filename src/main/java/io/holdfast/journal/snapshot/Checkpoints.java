@@ -246,7 +246,8 @@ public final class Checkpoints {
 
   /** Before a stop or a hand-over. Completes when there is a recent checkpoint, or after some seconds. Never fails. */
   public synchronized Future<Void> catchUp(Source source) {
-    if (catchingUp.isComplete() && isBehind()) {
+    // One that is being written counts as recent already, but the stop would give it up.
+    if (catchingUp.isComplete() && (isBehind() || isPlanned.get())) {
       Promise<Void> over = Promise.promise();
       catchingUp = over.future();
       CompletableFuture.runAsync(() -> source.alone.execute(() -> {
