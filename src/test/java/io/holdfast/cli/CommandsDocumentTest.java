@@ -13,19 +13,25 @@ class CommandsDocumentTest {
   @Test
   void everyCommandAndOptionIsDescribed() throws Exception {
     String page = Files.readString(Path.of("docs/commands.md"));
+    String common = section(page, "Options of the commands that call a host");
     for (CommandLine command : HoldfastCommand.line().getSubcommands().values()) {
-      String section = page.replaceAll("(?s).*\n## " + command.getCommandName() + "\n(.*?)(\n## .*|$)", "$1");
-      assertThat(section).as("a section '## %s'", command.getCommandName()).isNotEqualTo(page);
+      String section = section(page, command.getCommandName());
       for (CommandLine nested : command.getSubcommands().values()) {
         assertThat(section).as("'%s'", command.getCommandName()).contains("holdfast " + command.getCommandName() + " "
             + nested.getCommandName());
-        requireOptions(nested, section);
+        requireOptions(nested, section, common);
       }
-      requireOptions(command, section);
+      requireOptions(command, section, common);
     }
   }
 
-  private static void requireOptions(CommandLine command, String section) {
+  private static String section(String page, String heading) {
+    assertThat(page).contains("\n## " + heading + "\n");
+    return page.replaceAll("(?s).*\n## " + heading + "\n(.*?)(\n## .*|$)", "$1");
+  }
+
+  private static void requireOptions(CommandLine command, String own, String common) {
+    String section = command.getMixins().containsKey("client") ? own + common : own;
     for (OptionSpec option : command.getCommandSpec().options()) {
       if (!option.usageHelp() && !option.versionHelp() && !option.hidden()) {
         assertThat(section).as("option of %s", command.getCommandName()).contains(option.longestName());
