@@ -257,7 +257,7 @@ export interface ReadersAndWriter {
 
 export interface Consumed<V> {
   /**
-   * The worker loop. Runs the function for each job, extends the lease meanwhile, and acknowledges the job. If the
+   * A consumer. Runs the function for each job, extends the lease meanwhile, and acknowledges the job. If the
    * function throws, the job goes back with the error and a growing delay. Resolves when the loop has ended and its
    * jobs are settled: at SIGTERM, by `signal` or `wait`, or when the queue is shut down and empty.
    */

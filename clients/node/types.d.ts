@@ -972,7 +972,7 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V>, Co
 
   /**
    * Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one that
-   * has it. Returns false if nothing was removed: a leased job stays with its worker.
+   * has it. Returns false if nothing was removed: a leased job stays with its consumer.
    */
   cancelJob(keyOrId: unknown): Promise<boolean>;
 
@@ -1174,17 +1174,17 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V>, Co
   runNow(keyOrId: unknown): Promise<boolean>;
 
   /**
-   * Moves an item that its readers cannot open to the dead letters, without returning it: the one that went back
-   * from the session's last call that took items, or else the next one. Returns false if it is not there. If
+   * Moves an item that its readers cannot deserialize to the dead letters, without returning it: the one that went
+   * back from the session's last call that took items, or else the next one. Returns false if it is not there. If
    * several went back, returns false, and the session gets them one at a time to find out which it is. Fails with
    * Denied for callers without a session.
    */
   setAside(): Promise<boolean>;
 
   /**
-   * As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
-   * else the one at this position, from 0, of those that went back from its last call. The dead letter has the
-   * error.
+   * As set_aside, for a client that knows which item it cannot deserialize: the one that it has leased with this
+   * id, or else the one at this position, from 0, of those that went back from its last call. The dead letter has
+   * the error.
    */
   setAsideOne(error: string, id?: Integer | null, position?: Integer): Promise<boolean>;
 
@@ -1787,7 +1787,7 @@ export interface Host {
   clusterRemove(host: string): Promise<string>;
 
   /**
-   * Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether the cluster
+   * Returns the hosts of the cluster, which of them vote, which is the leader ('owner'), and whether the cluster
    * survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses of hosts
    * that would stop some. The host answers by itself, also when it cannot reach the others.
    */
@@ -1899,7 +1899,7 @@ export interface Host {
 
   /**
    * Returns the id and version of the node, the number of its objects, and the other hosts of its cluster. On a
-   * node of a cluster, 'reaches_owner' says whether it can reach the host that owns the objects.
+   * node of a cluster, 'reaches_owner' says whether it can reach the leader.
    */
   status(): Promise<any>;
 

@@ -201,7 +201,7 @@ class HostOperations(Proxy):
         return self._call("cluster_remove", host)
 
     def cluster_status(self) -> Dict[str, Any]:
-        """Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether the cluster
+        """Returns the hosts of the cluster, which of them vote, which is the leader ('owner'), and whether the cluster
         survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses of hosts that
         would stop some. The host answers by itself, also when it cannot reach the others."""
         return self._call("cluster_status")
@@ -281,7 +281,7 @@ class HostOperations(Proxy):
 
     def status(self) -> Dict[Any, Any]:
         """Returns the id and version of the node, the number of its objects, and the other hosts of its cluster. On a
-        node of a cluster, 'reaches_owner' says whether it can reach the host that owns the objects."""
+        node of a cluster, 'reaches_owner' says whether it can reach the leader."""
         return self._call("status")
 
     def types(self) -> List[Dict[str, Any]]:
@@ -781,7 +781,7 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
 
     def cancel_job(self, key_or_id: Any) -> bool:
         """Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one
-        that has it. Returns false if nothing was removed: a leased job stays with its worker."""
+        that has it. Returns false if nothing was removed: a leased job stays with its consumer."""
         return self._call("cancel_job", key_or_id)
 
     def clear(self) -> int:
@@ -968,16 +968,16 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
         return self._call("run_now", key_or_id)
 
     def set_aside(self) -> bool:
-        """Moves an item that its readers cannot open to the dead letters, without returning it: the one that went back
-        from the session's last call that took items, or else the next one. Returns false if it is not there. If several
-        went back, returns false, and the session gets them one at a time to find out which it is. Fails with Denied for
-        callers without a session."""
+        """Moves an item that its readers cannot deserialize to the dead letters, without returning it: the one that
+        went back from the session's last call that took items, or else the next one. Returns false if it is not there.
+        If several went back, returns false, and the session gets them one at a time to find out which it is. Fails with
+        Denied for callers without a session."""
         return self._call("set_aside")
 
     def set_aside_one(self, error: str, id: Optional[int] = None, position: int = 0) -> bool:
-        """As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
-        else the one at this position, from 0, of those that went back from its last call. The dead letter has the
-        error."""
+        """As set_aside, for a client that knows which item it cannot deserialize: the one that it has leased with this
+        id, or else the one at this position, from 0, of those that went back from its last call. The dead letter has
+        the error."""
         return self._call("set_aside_one", error, id, position)
 
     def shutdown(self, immediate: bool = False) -> None:
@@ -1432,7 +1432,7 @@ class QueueOperations(ObjectOperations, Generic[V]):
 
     def cancel_job(self, key_or_id: Any) -> bool:
         """Removes a job that waits, is delayed or is dead. A key also removes the job that was to run after the one
-        that has it. Returns false if nothing was removed: a leased job stays with its worker."""
+        that has it. Returns false if nothing was removed: a leased job stays with its consumer."""
         return self._call("cancel_job", key_or_id)
 
     def clear(self) -> int:
@@ -1596,9 +1596,9 @@ class QueueOperations(ObjectOperations, Generic[V]):
         return self._call("run_now", key_or_id)
 
     def set_aside_one(self, error: str, id: Optional[int] = None, position: int = 0) -> bool:
-        """As set_aside, for a client that knows which item it cannot open: the one that it has leased with this id, or
-        else the one at this position, from 0, of those that went back from its last call. The dead letter has the
-        error."""
+        """As set_aside, for a client that knows which item it cannot deserialize: the one that it has leased with this
+        id, or else the one at this position, from 0, of those that went back from its last call. The dead letter has
+        the error."""
         return self._call("set_aside_one", error, id, position)
 
     def shutdown(self, immediate: bool = False) -> None:

@@ -86,7 +86,7 @@ class BaseConsumer:
         """A loop with a timeout does not: its end would look as if the queue were empty."""
         if self._queue._line.closed or self._timeout != math.inf:
             return False
-        tell("the worker loop of %r gets no job, and tries again: %s", self._queue, outage)
+        tell("the consumer of %r gets no job, and tries again: %s", self._queue, outage)
         return True
 
     def _unopened(self, error: Exception) -> Tuple[int, str, bool, float]:
@@ -94,7 +94,7 @@ class BaseConsumer:
         _, *noted = self._queue._line.session.unopened.setting_aside(self._queue)
         if len(noted) != 2:
             raise error
-        tell("a job of %r cannot be opened, and goes back: %s", self._queue, noted[0])
+        tell("a job of %r cannot be unpickled, and goes back: %s", self._queue, noted[0])
         return noted[1], _text(noted[0]), True, self._max_backoff
 
     @contextlib.contextmanager

@@ -151,7 +151,7 @@ class Manager(Registry, States, _Objects):
         @param tls: an ssl.SSLContext, if the host has a certificate
         @param lease: for how many seconds the host keeps locks and waiting calls after the connection broke
         @param patience: how many seconds calls wait while no host answers
-        @param instances: whether instances of any class are opened. To open one runs code of that class: say True only
+        @param instances: whether instances of any class are unpickled, which runs code of that class: say True only
             if you trust everybody who has the host's key. By default only for a host that this program has started
         @param name: what the host shows to people; by default the program's file and its process id
         @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs

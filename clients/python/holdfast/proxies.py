@@ -305,7 +305,7 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
 
     def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = 600, backoff: Span = 1, max_backoff: Span = 300,
                 timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
-        """The worker loop: `for job in jobs.consume():`, and in it `with job:`.
+        """The loop of a consumer: `for job in jobs.consume():`, and in it `with job:`.
         A job that fails or exceeds `time_limit` goes back with a delay, which doubles from `backoff` to `max_backoff`.
         The loop ends at SIGTERM, when the queue is shut down and empty, or when no job has come for `timeout`."""
         return Consumer(self, lease, time_limit, backoff, max_backoff, timeout, stop_on_sigterm)
@@ -316,8 +316,8 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
         return self._call("fail", id, error_text(error), retry, in_ms(delay))
 
     def set_aside(self) -> bool:
-        """Moves the item that this program last failed to open to the dead letters, or else the next one. Returns
-        false if it is not there any more."""
+        """Moves the item that this program last failed to unpickle to the dead letters, or else the next one.
+        Returns false if it is not there any more."""
         return self._call(*self._line.session.unopened.setting_aside(self))
 
     def join(self, timeout: Optional[Time] = None) -> Any:

@@ -21,7 +21,7 @@ _SHOWN = frozenset(("dead_letters", "delayed_jobs", "job", "peek_many"))
 
 
 class Unreadable:
-    """Stands in a list of jobs for an item that this program cannot open. `error` says why."""
+    """Stands in a list of jobs for an item that this program cannot unpickle. `error` says why."""
 
     def __init__(self, error: Exception) -> None:
         self.error = error
@@ -119,8 +119,8 @@ class Unopened:
         if len(bad) == len(parts):
             raise error
         if bad:
-            tell("%s left out %d items that cannot be opened; they stay leased until set_aside() is called for each, "
-                 "or their leases end. The first: %s", call, len(bad), error_text(bad[0][1]["item"].error))
+            tell("%s left out %d items that cannot be unpickled; they stay leased until set_aside() is called for "
+                 "each, or their leases end. The first: %s", call, len(bad), error_text(bad[0][1]["item"].error))
         return [part for part in parts if not isinstance(part["item"], Unreadable)]
 
     def _parts(self, call: Any) -> Optional[List[Dict[str, Any]]]:

@@ -71,7 +71,7 @@ def _checked(value: Any, finder: Any) -> Any:
 
 def _refusal(module: str, name: str) -> pickle.UnpicklingError:
     return pickle.UnpicklingError(
-        "the value has an instance of %s.%s, which is not plain data. To open it, which runs code of that "
+        "the value has an instance of %s.%s, which is not plain data. To unpickle it, which runs code of that "
         "class, use Manager(…, instances=True); do so only if you trust everybody who has the host's key"
         % (module, name))
 
@@ -97,7 +97,7 @@ class Reference:
 
 def proxy(*state: Any) -> None:
     """Marks the proxies of this package in pickles. It is never called."""
-    raise TypeError("open this pickle with holdfast")
+    raise TypeError("unpickle this with holdfast")
 
 
 class _Token:

@@ -212,7 +212,7 @@ def opened(task, loads=pickle.loads):
     try:
         return loads(task["pickle"])
     except EOFError as error:
-        raise pickle.UnpicklingError("the arguments cannot be opened: %s" % error) from error
+        raise pickle.UnpicklingError("the arguments cannot be unpickled: %s" % error) from error
 
 
 def raised(error, sent=None):
@@ -1602,7 +1602,7 @@ def ready(function, args: tuple, named: dict):
 
 def part(is_proxy: bool, place: int):
     """Marks what Parts has taken out of a pickle. It is never called."""
-    raise TypeError("only a worker opens this pickle")
+    raise TypeError("only a worker can unpickle this")
 
 
 initialized.__module__ = counted.__module__ = sent.__module__ = "holdfast_worker"

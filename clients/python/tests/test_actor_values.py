@@ -208,7 +208,7 @@ class OnAHostTest(Everywhere, unittest.TestCase):
 
     def test_an_unknown_instance_fails_only_its_call(self) -> None:
         for unsafe in Shell(), Service():
-            self.assertRaisesRegex(TypeError, "cannot open that class", self.actor("echo").untyped, unsafe)
+            self.assertRaisesRegex(TypeError, "cannot unpickle that class", self.actor("echo").untyped, unsafe)
         self.assertRaisesRegex(TypeError, "instance of unittest.loader", self.actor("echo").untyped,
                                [unittest.TestLoader()])
 

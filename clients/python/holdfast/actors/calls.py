@@ -78,8 +78,8 @@ class Method:
                            % (self.name, error if type(error) in (TypeError, ValueError) else repr(error))) from error
         unknown = (named or not PLAIN.issuperset(map(type, args))) and StandIn.within((args, named))
         if unknown:
-            raise Mismatch("%s cannot take an instance of %s, because the worker cannot open that class. It did not "
-                           "run; name the class in the annotation, or pass plain data" % (self.name, unknown))
+            raise Mismatch("%s cannot take an instance of %s, because the worker cannot unpickle that class. It did "
+                           "not run; name the class in the annotation, or pass plain data" % (self.name, unknown))
         return args, named
 
     def result_sent(self, result: Any, data_only: bool) -> Any:

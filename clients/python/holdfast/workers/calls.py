@@ -19,7 +19,7 @@ def opened(task, loads=pickle.loads):
     try:
         return loads(task["pickle"])
     except EOFError as error:
-        raise pickle.UnpicklingError("the arguments cannot be opened: %s" % error) from error
+        raise pickle.UnpicklingError("the arguments cannot be unpickled: %s" % error) from error
 
 
 def raised(error, sent=None):

@@ -87,7 +87,7 @@ def ready(function, args: tuple, named: dict):
 
 def part(is_proxy: bool, place: int):
     """Marks what Parts has taken out of a pickle. It is never called."""
-    raise TypeError("only a worker opens this pickle")
+    raise TypeError("only a worker can unpickle this")
 
 
 initialized.__module__ = counted.__module__ = sent.__module__ = "holdfast_worker"

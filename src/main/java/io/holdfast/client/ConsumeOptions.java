@@ -2,7 +2,7 @@ package io.holdfast.client;
 
 import java.time.Duration;
 
-/** The options of a worker loop, which copies them when it starts. No time may be longer than 24 days. */
+/** The options of a consumer loop, which copies them when it starts. No time may be longer than 24 days. */
 public final class ConsumeOptions {
   private static final Duration LONGEST = Duration.ofDays(24); // the same in all clients: Node's timers take no more
   private static final int MOST_AT_ONCE = 1_000;

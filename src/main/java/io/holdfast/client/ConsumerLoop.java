@@ -136,7 +136,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
         || why instanceof HoldfastException.Failed failed && failed.type().equals("ShutDown")) {
       endLane(null);
     } else if (JobRun.isOutage(why) && options.idleMs() < 0 && !objects.isClosed()) {
-      LOG.warn("the worker loop of {} gets no job, and tries again: {}", queue, why.toString());
+      LOG.warn("the consumer of {} gets no job, and tries again: {}", queue, why.toString());
       context.setTimer(RETRY_MS, due -> lease());
     } else {
       endLane(why);
@@ -146,7 +146,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
   private void endLane(Throwable why) {
     if (why != null && failure == null) {
       failure = why;
-      LOG.warn("the worker loop of {} ends: {}", queue, why.toString());
+      LOG.warn("the consumer of {} ends: {}", queue, why.toString());
       stop();
     }
     if (--lanes > 0) {
@@ -163,7 +163,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
   private Future<Void> abandon() {
     stop();
     List.copyOf(running).forEach(job -> job.giveUp(new CancellationException(
-        "the verticle or Vert.x of the worker loop was closed; wait for stop() first")));
+        "the verticle or Vert.x of the consumer was closed; wait for stop() first")));
     ended.tryComplete();
     return ended();
   }

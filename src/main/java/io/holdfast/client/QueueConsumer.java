@@ -2,7 +2,7 @@ package io.holdfast.client;
 
 import io.vertx.core.Future;
 
-/** A worker loop, which {@link SharedObjects#consume} or {@link SharedObjects#consumeBlocking} has started. */
+/** A consumer loop, which {@link SharedObjects#consume} or {@link SharedObjects#consumeBlocking} has started. */
 public sealed interface QueueConsumer permits ConsumerLoop {
   /** Takes no more jobs, and lets those that run finish. Returns {@link #ended}, which a job must not wait for. */
   Future<Void> stop();

@@ -519,7 +519,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   // ---------------------------------------------------------------- worker loops
 
   /**
-   * Starts a worker loop. It calls {@code work} for each job on the caller's context, extends the lease until the
+   * Starts a consumer. It calls {@code work} for each job on the caller's context, extends the lease until the
    * Future completes, and acknowledges the job. A job that fails goes back with its error and a growing delay.
    */
   public <V> QueueConsumer consume(SharedQueue<V> queue, ConsumeOptions options,

@@ -225,7 +225,7 @@ public interface HostOperations {
   Future<List<TypeInfo>> types();
 
   @Operation(value = "Returns the id and version of the node, the number of its objects, and the other hosts of its "
-      + "cluster. On a node of a cluster, 'reaches_owner' says whether it can reach the host that owns the objects.",
+      + "cluster. On a node of a cluster, 'reaches_owner' says whether it can reach the leader.",
       reads = true)
   Future<DictValue> status();
 
@@ -307,7 +307,7 @@ public interface HostOperations {
       + "wrong.")
   Future<List<String>> reload();
 
-  @Operation(value = "Returns the hosts of the cluster, which of them vote, which one owns the objects, and whether "
+  @Operation(value = "Returns the hosts of the cluster, which of them vote, which is the leader ('owner'), and whether "
       + "the cluster survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses "
       + "of hosts that would stop some. The host answers by itself, also when it cannot reach the others.",
       reads = true)

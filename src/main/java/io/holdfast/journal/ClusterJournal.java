@@ -58,8 +58,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("deprecation") // its former name
 public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal {
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
-  private static final String NOT_OWNER = "this host does not own the objects of the cluster now; try again in a "
-      + "moment";
+  private static final String NOT_OWNER = "this host is not the leader now; try again in a moment";
   private static final long MEASURE_EVERY_MS = 3_000;
 
   private final JournalDisk disk;

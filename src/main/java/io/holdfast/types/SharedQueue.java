@@ -179,7 +179,7 @@ public interface SharedQueue<V> {
   Future<Optional<QueuedJob<V>>> job(Value keyOrId);
 
   @Operation(value = "Removes a job that waits, is delayed or is dead. A key also removes the job that was to run "
-      + "after the one that has it. Returns false if nothing was removed: a leased job stays with its worker.",
+      + "after the one that has it. Returns false if nothing was removed: a leased job stays with its consumer.",
       shrinks = true)
   Future<Boolean> cancelJob(Value keyOrId);
 
@@ -209,15 +209,15 @@ public interface SharedQueue<V> {
       + "if there are no dead letters, and with KeyError if none has this id.", shrinks = true)
   Future<DeadLetter<V>> takeDeadLetter(@Default("null") Optional<Long> id);
 
-  @Operation("Moves an item that its readers cannot open to the dead letters, without returning it: the one that went "
-      + "back from the session's last call that took items, or else the next one. Returns false if it is not there. "
-      + "If several went back, returns false, and the session gets them one at a time to find out which it is. Fails "
-      + "with Denied for callers without a session.")
+  @Operation("Moves an item that its readers cannot deserialize to the dead letters, without returning it: the one "
+      + "that went back from the session's last call that took items, or else the next one. Returns false if it is not "
+      + "there. If several went back, returns false, and the session gets them one at a time to find out which it is. "
+      + "Fails with Denied for callers without a session.")
   Future<Boolean> setAside();
 
-  @Operation("As set_aside, for a client that knows which item it cannot open: the one that it has leased with this "
-      + "id, or else the one at this position, from 0, of those that went back from its last call. The dead letter "
-      + "has the error.")
+  @Operation("As set_aside, for a client that knows which item it cannot deserialize: the one that it has leased with "
+      + "this id, or else the one at this position, from 0, of those that went back from its last call. The dead "
+      + "letter has the error.")
   Future<Boolean> setAsideOne(String error, @Default("null") Optional<Long> id, @Default("0") int position);
 
   @Operation(value = "Puts a dead letter back into the queue as a new item that was never delivered. Fails with "

@@ -125,7 +125,7 @@ class ClusterCommandIT {
 
     assertThat(done(before, "status").text()).contains(address(before)).contains(address(next)).contains("owner")
         .contains("does not survive the loss of a host that votes");
-    assertThat(done(next, "move").text()).contains("owns the objects");
+    assertThat(done(next, "move").text()).contains("is the leader");
     assertThat(described(next, next).getBoolean("owner")).isTrue();
     assertThat(Calls.await(objects.counter("hits").add(), "add")).isEqualTo(2);
     journal("export", "exported 1 objects", "--at", cluster.placeOf(before).bridge(), "running");

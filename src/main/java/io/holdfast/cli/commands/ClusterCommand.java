@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "cluster", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Show the hosts of a cluster, and change which of them keep the objects.",
-      "Any host takes these commands and passes them on to the one that owns the objects."
+      "Any host takes these commands and passes them on to the leader."
     },
     subcommands = {ClusterCommand.Status.class, ClusterCommand.Add.class, ClusterCommand.Remove.class,
         ClusterCommand.Move.class, ClusterCommand.Divide.class},
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast cluster partitions 12            divide the cluster, so that more hosts carry more",
       "",
       "HOST is an address or the beginning of an id, both as 'status' shows them.",
-      "Exit codes: 0 success; 1 the host refused, or 'status' found objects that no host owns; 2 bad usage; 3 no "
+      "Exit codes: 0 success; 1 the host refused, or 'status' found objects without a leader; 2 bad usage; 3 no "
           + "connection, or access denied."
     })
 @ApiStatus.Internal
@@ -64,8 +64,8 @@ public final class ClusterCommand implements CliCommand {
 
   @Command(name = "status", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
       description = {"List the hosts of the cluster, and say whether it survives the loss of one.",
-          "BEHIND is the number of entries that the host's copy of the objects lacks. The command also works while no "
-              + "host owns the objects; the exit code is 1 then.",
+          "BEHIND is the number of entries that the host's copy of the objects lacks. ROLE 'owner' is the leader. The "
+              + "command also works while there is no leader; the exit code is 1 then.",
           "With partitions, it also lists these, and the losses of hosts that would stop some. The exit code is 1 "
               + "while any partition is stopped."})
   static final class Status implements CliCommand {
@@ -205,7 +205,7 @@ public final class ClusterCommand implements CliCommand {
 
     @Override
     String done(boolean isDivided) {
-      return isDivided ? "leads partition 0" : "owns the objects";
+      return isDivided ? "leads partition 0" : "is the leader";
     }
   }
 

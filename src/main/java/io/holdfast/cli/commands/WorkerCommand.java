@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
       "Run your Python classes and functions for the clients of a host.",
       "The processes import MODULE from the current directory and offer its public classes and functions. With "
           + "MODULE:MANAGER they offer what this manager class has registered. They run until SIGTERM or Ctrl-C, and "
-          + "finish their calls then. They attach again when the host was away. Needs Python 3.8 or later as python3 "
-          + "on the PATH."
+          + "their calls then have --grace seconds to finish. They attach again when the host was away. Needs Python "
+          + "3.8 or later as python3 on the PATH."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -57,7 +57,7 @@ public final class WorkerCommand implements CliCommand {
   private String code;
 
   @Option(names = "--at", paramLabel = "HOST:PORT",
-      description = "The address of the host's python entrance (default 127.0.0.1:7871).")
+      description = "The address of the host's Python listener (default 127.0.0.1:7871).")
   private String at;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",

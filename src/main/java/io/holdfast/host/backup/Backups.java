@@ -86,7 +86,7 @@ public final class Backups {
       reading = readings.get(id);
       if (reading == null || from < 0) {
         return Future.failedFuture(new BadArguments(reading == null ? "there is no such backup: it has ended, or "
-            + "another host owns the objects now; begin another one" : "'from' must be 0 or more, not " + from));
+            + "another host is the leader now; begin another one" : "'from' must be 0 or more, not " + from));
       }
       reading.idle.stop();
       waitForNextRead(id, reading);

@@ -253,7 +253,7 @@ public final class ClusterControl {
       return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
           + "one is back: start the missing hosts, or check the network. " + Survival.RESCUE;
     } else if (!available) {
-      return "No host owns the objects now, although " + there + ". Try again in a moment.";
+      return "There is no leader now, although " + there + ". Try again in a moment.";
     }
     String survives = spare == 0 ? "The cluster does not survive the loss of another host"
         : "The cluster survives the loss of " + (spare == 1 ? "any one host" : "any " + spare + " hosts");
@@ -325,7 +325,7 @@ public final class ClusterControl {
       throw new BadArguments(shown(host) + " is the last host that votes and has the only copy of the objects; add "
           + "another host first, or stop this one");
     } else if (host.owner()) {
-      throw new BadArguments(shown(host) + " owns the objects; hand them over first with 'holdfast cluster move'");
+      throw new BadArguments(shown(host) + " is the leader; hand over first with 'holdfast cluster move'");
     } else if (leftPresent < majority(left)) {
       throw new BadArguments("without " + shown(host) + ", only " + leftPresent + " of " + left + " hosts that vote "
           + "would be there, and calls would fail. First remove or start the hosts that are away: "

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends calls and messages to the leader of a partition, and is the only code that sends one again. When the leader
+ * Sends calls and messages to the leader of a partition, and sends them again if need be. When the leader
  * changes, a call that is under way goes on at the next one if it has not run, or if a second run does no harm: the log
  * has the answers of numbered calls. Any other fails with {@code Unknown}. Only the node at which a call has entered
  * does this; the others return the call to it.
@@ -378,7 +378,7 @@ final class Forwarder {
         return;
       } else if (waiting.size() > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
         leave(() -> call.fail(new Unavailable(call + " did not run: " + MOST_WAITING + " calls of this node wait for "
-            + "a host that owns the objects, the limit; try again later")));
+            + "a leader, the limit; try again later")));
         return;
       }
       planRetry(weight > 0 && !hasFailed && leadership.leader() != null && holds == 0);
@@ -406,7 +406,7 @@ final class Forwarder {
       String why = name == null || layouts.isSettled(name) ? whyNoLeader.get()
           : "partition 0 has not decided yet where '" + name + "' belongs; 'holdfast cluster status' says why";
       if (clock.nowMs() > call.deadlineMs()) {
-        fail(new Timeout("the deadline of " + call + " passed while it waited for a host that owns the object"), why);
+        fail(new Timeout("the deadline of " + call + " passed while it waited for a leader"), why);
       } else {
         fail(new Unavailable(call + " did not run: " + why), why);
       }

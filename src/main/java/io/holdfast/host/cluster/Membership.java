@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Finds the nodes that may belong to the cluster. Whether one is alive, only its link can say. The core's thread uses
+ * Finds the nodes that may belong to the cluster. Whether a linked one is alive, its link says. The core's thread uses
  * it; any thread may ask for {@link #nodes}, {@link #ownAddress} and {@link #problem}.
  */
 @ApiStatus.Internal

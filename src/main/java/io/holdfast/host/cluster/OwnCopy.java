@@ -140,7 +140,7 @@ final class OwnCopy {
       if (own == null) {
         return Future.succeededFuture();
       } else if (term < own.term()) {
-        return Future.failedFuture(new Unavailable("there is a later owner"));
+        return Future.failedFuture(new Unavailable("there is a later leader"));
       }
       return partition == 0 ? own.leave() : own.leave().compose(left -> {
         log = null;

@@ -234,6 +234,6 @@ final class PartitionCore implements PartitionEvents {
       return "partition " + index + " has no leader that this host can reach; 'holdfast cluster status' says why";
     }
     return (voters.missesLeader() ? "this host cannot reach most hosts that vote"
-        : "no host owns the objects of the cluster now") + "; 'holdfast cluster status' says why";
+        : "the cluster has no leader now") + "; 'holdfast cluster status' says why";
   }
 }

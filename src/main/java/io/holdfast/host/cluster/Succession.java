@@ -215,7 +215,7 @@ final class Succession {
 
   private Future<Void> handOver(Term term, String voter) {
     if (term == null) {
-      return Future.failedFuture(new Unavailable("this host does not own them now; try again in a moment"));
+      return Future.failedFuture(new Unavailable("this host is not the leader now; try again in a moment"));
     }
     return Future.succeededFuture().compose(begun -> voters.handOver(voter))
         .onFailure(e -> clock.run(() -> serve(term)));
@@ -234,7 +234,7 @@ final class Succession {
     boolean hasLog = !cluster.equals(NO_LOG);
     // Without a log, terms say nothing; the oldest host asks until all agree.
     if (hasLog ? term < latestTerm : leadership.isElected()) {
-      return Future.failedFuture(new Unavailable("there is a later owner"));
+      return Future.failedFuture(new Unavailable("there is a later leader"));
     }
     Optional<String> foreign = peers.refusal(cluster);
     if (foreign.isPresent()) {

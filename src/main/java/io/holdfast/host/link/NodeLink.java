@@ -40,7 +40,7 @@ public final class NodeLink {
   static final long CHECK_EVERY_MS = 1_000;
 
   /** The answer to a question that only the owner of the cluster's objects can answer. The caller asks the next one. */
-  public static final HoldfastException ELSEWHERE = new Unavailable("this node does not own the cluster's objects");
+  public static final HoldfastException ELSEWHERE = new Unavailable("this node is not the leader");
 
   /** The same, of a node that has begun to run the call as the leader. */
   public static final HoldfastException DEPOSED = new Unknown("the call may have run: this node has stepped down");

@@ -183,8 +183,7 @@ public final class Partition implements Replica {
   @Override
   public synchronized void begin() {
     if (replayed == null) {
-      Unavailable reason = new Unavailable("the call did not run: another host owns the objects of the cluster "
-          + "now; repeat the call");
+      Unavailable reason = new Unavailable("the call did not run: another host is the leader now; repeat the call");
       Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
       objects.accounts().follow(index);
       services.unfit().forget(name -> objects.partitionOf(name) == index);

@@ -609,7 +609,7 @@ public final class HostService implements HostOperations {
     }
     ClusterControl cluster = cluster();
     String owner = cluster.owner().orElseThrow(() -> new Unavailable(cluster.status().summary()));
-    return alone ? Future.failedFuture(new Unavailable("another host owns the objects of the cluster now; try again"))
+    return alone ? Future.failedFuture(new Unavailable("another host is the leader now; try again"))
         : ask(owner, operation, arguments);
   }
 

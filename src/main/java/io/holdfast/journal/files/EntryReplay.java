@@ -91,7 +91,7 @@ public final class EntryReplay {
     byte[] data = contents.get();
     Entry.Header header = Entry.header(data);
     if (header.term() != at.getTerm()) { // written by a former owner
-      log.warn("ignored entry {}: an earlier owner wrote it in term {}", at, header.term());
+      log.warn("ignored entry {}: an earlier leader wrote it in term {}", at, header.term());
     } else {
       follow(reader.read(data, records));
     }

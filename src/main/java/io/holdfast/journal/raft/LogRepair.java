@@ -100,7 +100,7 @@ public final class LogRepair {
         server.standForNoElection();
         handOver.toAnybody();
       } catch (IOException e) {
-        log.warn("this host may still become the owner of the objects, though it cannot store them: {}",
+        log.warn("this host may still become the leader, though it cannot store the objects: {}",
             e.getMessage());
       }
     });

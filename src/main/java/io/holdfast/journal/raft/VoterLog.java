@@ -324,7 +324,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       owner = null;
       replica.disown();
       forgetting = CompletableFuture.runAsync(() -> {
-        before.journal().end("another host owns the objects now");
+        before.journal().end("another host is the leader now");
         replica.begin();
       }, worker);
     }
@@ -392,7 +392,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     try {
       files.syncArrived();
     } catch (IOException e) {
-      throw new UncheckedIOException("the snapshot of the owner could not be written to the disk", e);
+      throw new UncheckedIOException("the snapshot of the leader could not be written to the disk", e);
     }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);

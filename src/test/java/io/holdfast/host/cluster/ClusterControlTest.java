@@ -76,7 +76,7 @@ class ClusterControlTest {
     assertThat(summary(List.of(OWNER, WITHOUT_VOTE), true, 0)).contains("holdfast cluster add");
     assertThat(summary(List.of(AWAY, host("x", 5, false, true, false), VOTER), false, 0))
         .contains("No majority: 1 of 3").contains("2 are needed").endsWith(Survival.RESCUE);
-    assertThat(summary(List.of(VOTER, third), false, 0)).contains("No host owns the objects now");
+    assertThat(summary(List.of(VOTER, third), false, 0)).contains("There is no leader now");
     assertThat(summary(List.of(WITHOUT_VOTE), false, 0)).contains("has not begun");
   }
 }
