@@ -39,6 +39,8 @@
   <!-- When a server stops, Vert.x takes its event loops away before it closes the listening socket: whoever connects in
        between is cut, as everybody is a moment later, and nothing is wrong. -->
   <logger name="io.netty.bootstrap.ServerBootstrap" level="ERROR"/>
+  <!-- On a machine without a network, every command would warn that the ids of its sockets are random. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <!-- Vert.x closes a client again when the garbage collector finds it, also after its event loops have ended. -->
   <logger name="io.netty.util.concurrent.DefaultPromise.rejectedExecution" level="OFF"/>
   <root level="WARN">
