@@ -172,7 +172,7 @@ public final class NodeLink {
   public void leaderIs(int partition, String leader, boolean all) {
     nodes.forEach((node, remote) -> {
       if (!node.equals(leader)) {
-        remote.moved(partition, all, "another node owns the objects of node " + node + " now");
+        remote.moved(partition, all, "another node has the objects of node " + node + " now");
       }
     });
   }

@@ -423,7 +423,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
         tasks.queue(task);
       } else {
         task.fail(new TooLarge("no worker could receive this call, so it did not run. Send less at a time, or raise "
-            + "the limit for frames of the worker's entrance"));
+            + "the limit for frames of the worker's listener"));
       }
     }
     workers.wakeAll();
