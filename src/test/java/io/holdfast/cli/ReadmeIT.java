@@ -1,9 +1,11 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,6 +93,9 @@ class ReadmeIT {
         case "./holdfast" -> {
           if (words.get(0).equals("serve")) {
             serve(own, words);
+          } else if (words.get(0).equals("state")) {
+            awaitState(own, words, command.group(3));
+            compared++;
           } else if (!words.get(0).equals("demo")) { // DemoIT runs that
             compared += shows(line, command.group(3), holdfast(own, words));
           }
@@ -153,10 +158,21 @@ class ReadmeIT {
     return CommandRun.run(directory, own, words.toArray(String[]::new));
   }
 
+  /** A request or a task ends before a reader has typed the next command, but not before this test has. */
+  private void awaitState(Map<String, String> own, List<String> words, String output) {
+    Events.until(() -> shown(output).matcher(String.join(" ",
+        assertDoesNotThrow(() -> holdfast(own, words)).out())).matches(), words + " printing " + output);
+  }
+
+  /** An ellipsis in the output that a page shows stands for any text. */
+  static Pattern shown(String output) {
+    return Pattern.compile(Pattern.quote(output).replace("…", "\\E.*\\Q"));
+  }
+
   private static int shows(String line, String output, Ended ended) {
     assertThat(ended.code()).as("%s\n%s", line, ended).isZero();
     if (output != null) {
-      assertThat(String.join(" ", ended.out())).as("%s\n%s", line, ended).isEqualTo(output);
+      assertThat(String.join(" ", ended.out())).as("%s\n%s", line, ended).matches(shown(output));
     }
     return output == null ? 0 : 1;
   }
