@@ -71,7 +71,7 @@ class ClusterGuideIT {
     assumeTrue(PythonScript.newest().isPresent(), "Python is not installed");
     Matcher section = SECTION.matcher(Files.readString(Path.of("docs/cluster.md")));
     assertThat(section.find()).isTrue();
-    List<String> blocks = ReadmeIT.blocks("bash", atFreePorts(section.group()));
+    List<String> blocks = ReadmeIT.blocks("bash", atFreePorts(ports, section.group()));
     assertThat(blocks).hasSize(2);
     Map<String, String> key = Map.of("HOLDFAST_AUTHKEY", blocks.get(0).replaceAll("(?s).*AUTHKEY=(\\S+).*", "$1"));
     writeLauncher();
@@ -257,12 +257,12 @@ class ClusterGuideIT {
     return "127.0.0.1:" + (ports + listener + host);
   }
 
-  private String atFreePorts(String commands) {
+  static String atFreePorts(int ports, String commands) {
     return PORT.matcher(commands).replaceAll(port -> ":" + (ports / 10 + Integer.parseInt(port.group(1)) - 6));
   }
 
   /** A multiple of ten; the ports that take the place of those in the guide are free. */
-  private static int freePorts() {
+  static int freePorts() {
     return IntStream.iterate(20_000, first -> first + 40).limit(300) // below the ports that the system gives to others
         .filter(first -> IntStream.range(first, first + 40).allMatch(ClusterGuideIT::isFree)).findFirst().orElseThrow();
   }
