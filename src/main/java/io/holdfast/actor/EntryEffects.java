@@ -335,9 +335,8 @@ final class EntryEffects {
     return known.compose(all -> takesRoom() ? store.room() : Future.succeededFuture(), this::unreadable);
   }
 
-  /** Removing frees space, so it goes on while the disk is full. */
   private synchronized boolean takesRoom() {
-    return drafts.values().stream().anyMatch(draft -> draft.changes() > 0 && (store.isWritable()
+    return drafts.values().stream().anyMatch(draft -> draft.changes() > 0 && (!store.takesRemovalsUnwritten()
         || draft.slots().stream().anyMatch(slot -> slot.written() != null && !slot.isRemoved())));
   }
 

@@ -47,6 +47,7 @@ final class EntryStore {
   /** After a failed write, a replay tries the next when it has so much more. */
   private static final int RETRY_BYTES = 64 << 10;
   private static final long RETRY_MS = 1_000;
+  private static final long LEAST_UNWRITTEN_BYTES = 1 << 20;
 
   /** Its number is never used again. */
   record Space(long incarnation, long number) {
@@ -157,8 +158,10 @@ final class EntryStore {
     flushIfDue();
   }
 
-  boolean isWritable() {
-    return file.trouble() == null;
+  /** Removing frees space, so it goes on while the disk is full. But the heap has each removed key until a flush. */
+  boolean takesRemovalsUnwritten() {
+    return file.trouble() != null
+        && heapBytes() < Math.max(LEAST_UNWRITTEN_BYTES, 2 * file.disk().idleBytes()) / partitions.getAsInt();
   }
 
   /** Completes, on any thread, when the disk has kept up. Fails if it cannot be written. */

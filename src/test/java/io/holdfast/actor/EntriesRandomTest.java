@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -329,6 +330,28 @@ class EntriesRandomTest {
     pass(2_000);
     assertThat(await(put(1, 0, 10)).succeeded()).isTrue();
     assertThat(entriesInFile()).isEqualTo(19);
+  }
+
+  private Future<Value> changeMany(long from, long to, ObjLongConsumer<Shelf> change) {
+    return await(run(0, shelf -> {
+      LongStream.range(from, to).forEach(key -> change.accept(shelf, key));
+      return shelf.numbered.size();
+    }));
+  }
+
+  @Test
+  void removalsThatTheDiskDoesNotTakeEndBeforeTheyFillTheHeap() {
+    begin(slow.in(directory));
+    changeMany(0, 20_000, (shelf, key) -> shelf.numbered.put(key, "v"));
+    slow.finish();
+    slow.isFull = true;
+    await(put(1, 0, 10));
+    assertThat(await(put(2, 0, 10)).cause()).hasMessageContaining("the disk is full");
+    assertThat(changeMany(0, 15_000, (shelf, key) -> shelf.numbered.remove(key)).result()).isEqualTo(Value.of(5_000));
+    assertThat(changeMany(15_000, 15_001, (shelf, key) -> shelf.numbered.remove(key)).cause())
+        .isInstanceOf(Unavailable.class).hasMessageContaining("the disk is full");
+    assertThat(await(run(0, shelf -> shelf.numbered.size())).result()).isEqualTo(Value.of(5_000));
+    assertThat(await(run(0, shelf -> shelf.numbered.clear().size())).result()).isEqualTo(Value.of(0));
   }
 
   @Test

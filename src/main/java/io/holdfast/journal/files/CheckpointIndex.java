@@ -25,8 +25,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The file that says what a checkpoint is of, and what it has. Only the build that wrote it reads it. Nothing of a
- * checkpoint is forced to the disk: after a power cut, a checksum fails.
+ * The file that says what a checkpoint is of, and what it has. Only the build that wrote it reads it. Not all of a
+ * checkpoint is forced to the disk: after a power cut, a checksum finds what is missing.
  *
  * @param writer who has written the log
  * @param at the log goes on after this entry
