@@ -125,7 +125,7 @@ class ClusterMembersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1, true", "4, 3, true", "9, 4, false", "1, 1, false", ", , false"})
+  @CsvSource({"2, 1, true", "4, 3, true", "99, 98, false", "1, 1, false", ", , false"})
   void aHostBelongsToThoseWhoseMessagesItUnderstands(String latest, String least, boolean fits) {
     Config config = config(options("the secret of them all").addSeed(seed));
     Map<String, String> attributes = config.getMemberAttributeConfig().getAttributes();
@@ -133,8 +133,11 @@ class ClusterMembersTest {
     attributes.computeIfPresent("holdfast.protocol", (protocol, own) -> latest);
     attributes.computeIfPresent("holdfast.protocol.least", (protocol, own) -> least);
     HazelcastInstance other = Hazelcast.newHazelcastInstance(config);
-    assertThat(members(STARTED.get(0)).nodes().contains("of-another-version")).isEqualTo(fits);
-    other.shutdown();
+    try {
+      assertThat(members(STARTED.get(0)).nodes().contains("of-another-version")).isEqualTo(fits);
+    } finally {
+      other.shutdown();
+    }
   }
 
   @Test

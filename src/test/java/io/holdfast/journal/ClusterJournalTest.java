@@ -4,6 +4,7 @@ import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -590,6 +591,7 @@ class ClusterJournalTest {
     };
     ofLeader.start();
     Logger ratis = (Logger) LoggerFactory.getLogger(LogAppender.class);
+    ratis.setLevel(Level.WARN); // the journal lets only its errors through
     ratis.addAppender(ofLeader);
     synchronized (slow.replica) { // it stores the first snapshot, and does not replay it
       try (SlowLink link = new SlowLink(new InetSocketAddress(journal.host(), journal.port()), Long.MAX_VALUE)) {
@@ -601,6 +603,7 @@ class ClusterJournalTest {
       ClusterJournal.setAddress(journal.id(), journal.host(), journal.port());
       await("the answer to the next", failure::isDone);
       ratis.detachAppender(ofLeader);
+      ratis.setLevel(null);
       assertThat(failure.get()).contains("still replays the one before");
       assertThat(transfers(slow)).isEmpty();
       assertThat(journal.percentRead()).isLessThan(100);
