@@ -243,6 +243,25 @@ class ClusterJournalTest {
     }
   }
 
+  @Test
+  void aFormerLeaderThatLeavesWhileItReadsItsLogAgainFindsNothingWrongWithIt() throws Exception {
+    start(3);
+    Voter former = owner();
+    Voter next = voters.stream().filter(voter -> voter != former).findFirst().orElseThrow();
+    Future<Void> left;
+    synchronized (former.replica) { // it cannot forget its objects yet, so its replay waits
+      await(former.journal.handOver(next.journal.id()), "the hand-over");
+      sayUntilCommittedAt(former);
+      left = former.journal.leave();
+      await("the closing of its log", () -> !former.journal.isVoter());
+    }
+    await(left, "the end of its vote");
+    assertThat(former.journal.problem()).isEmpty();
+    await(former.journal.begin("the cluster", List.of()), "its log, once more");
+    say(1);
+    awaitCopy(former);
+  }
+
   private void sayUntilCommittedAt(Voter follower) {
     say(3);
     long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();

@@ -109,7 +109,7 @@ public final class LogRepair {
   /** The log has something that this host cannot read, so it applies nothing more. */
   void cannotRead(Throwable why) {
     boolean saysAll = why instanceof MalformedRecord || why instanceof HeapTooSmall;
-    if (!saysAll && renew(why)) {
+    if (!saysAll && (server.isClosing() || renew(why))) {
       return; // probably for the same reason. If not, it happens again when the log is open again
     }
     unreadable = saysAll ? why.getMessage() : why.toString();

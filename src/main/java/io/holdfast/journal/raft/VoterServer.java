@@ -59,6 +59,7 @@ public final class VoterServer {
   private final ExecutorService forgetter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-forget"));
   private volatile RaftServer server; // null before the start
   private volatile VoterLog voterLog; // null until this host votes
+  private volatile boolean isClosing;
 
   /** @param address where this voter listens; with port 0 at any free one */
   public VoterServer(JournalDisk disk, InetSocketAddress address, ClusterIdentity identity) {
@@ -160,11 +161,21 @@ public final class VoterServer {
     }
   }
 
+  /** Ratis first takes the log away, and then waits for the replay that still uses it. */
+  boolean isClosing() {
+    return isClosing;
+  }
+
   /** Closes the log. Its files stay. Blocks. */
   public void removeGroup() throws IOException {
     CacheEviction.stop(server);
-    requireSuccess(server.groupManagement(GroupManagementRequest.newRemove(self, server.getId(),
-        requests.incrementAndGet(), GROUP, false, false)));
+    isClosing = true;
+    try {
+      requireSuccess(server.groupManagement(GroupManagementRequest.newRemove(self, server.getId(),
+          requests.incrementAndGet(), GROUP, false, false)));
+    } finally {
+      isClosing = false;
+    }
     transport.failWaiting();
     CompletableFuture.runAsync(() -> { }, forgetter).join(); // so that nothing is forgotten which is read after this
   }
@@ -229,6 +240,7 @@ public final class VoterServer {
     if (server == null) {
       return;
     }
+    isClosing = true;
     Thread closing = JournalThreads.named("journal-close").newThread(() -> {
       try {
         CacheEviction.stop(server);
