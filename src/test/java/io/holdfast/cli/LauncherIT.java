@@ -137,7 +137,9 @@ class LauncherIT {
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.err().get(0)).contains("building").contains(JAR);
     assertThat(ended.out()).contains(root.toRealPath().resolve(JAR).toString());
-    assertThat(run("ls").err()).as("the second start").isEmpty();
+    Path cache = Files.createDirectories(root.resolve("clients/python/holdfast/__pycache__"));
+    Files.setLastModifiedTime(cache, FileTime.from(Instant.now().plusSeconds(60)));
+    assertThat(run("ls").err()).as("the second start, after Python has run").isEmpty();
     assertThat(builds()).hasSize(1);
     Path source = Files.writeString(root.resolve("src/main/New.java"), "");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
