@@ -155,7 +155,7 @@ class ServeIT {
     try (AutoCloseable python = occupied(7871); AutoCloseable http = occupied(7872);
         HoldfastProcess host = HoldfastProcess.startCommand(directory, Map.of(), serve)) {
       assertThat(host.awaitLine("READY ")).contains("\"python\":null,\"http\":null").doesNotContain("\"bridge\":null");
-      assertThat(host.terminate().ended().err()).filteredOn(line -> line.contains("no entrance at"))
+      assertThat(host.terminate().ended().err()).filteredOn(line -> line.contains("no listener at"))
           .satisfiesExactlyInAnyOrder(line -> assertThat(line).contains("127.0.0.1:7871", "--python HOST:PORT"),
               line -> assertThat(line).contains("127.0.0.1:7872", "--http HOST:PORT"));
     }

@@ -420,7 +420,7 @@ final class Server {
     if (settings.isGiven(setting) || !cannotListen(failure)) {
       return Future.failedFuture(problem(setting, at, failure));
     }
-    terminal.say("there is no entrance at " + at + ", the default of " + setting.key() + ": " + reason(failure)
+    terminal.say("there is no listener at " + at + ", the default of " + setting.key() + ": " + reason(failure)
         + "; " + (setting == Setting.HTTP ? "--http" : "--" + setting.key()) + " HOST:PORT gives it another address");
     return Future.succeededFuture();
   }
