@@ -56,7 +56,8 @@ class TutorialIT {
   private int follow(String language, String page) throws Exception {
     assumeTrue(language.equals("Java") || PythonScript.newest().isPresent(), "Python is not installed");
     prepareCheckout();
-    try (HoldfastProcess shell = HoldfastProcess.startCommand(checkout, Map.of(), List.of("bash"))) {
+    try (HoldfastProcess shell = HoldfastProcess.startCommand(checkout, Map.of("TMPDIR", checkout.toString()),
+        List.of("bash"))) {
       try {
         shell.type("exec 2>&1");
         int compared = 0;
