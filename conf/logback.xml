@@ -42,6 +42,8 @@
   <!-- When a server stops, Vert.x ends its event loops before it closes the listening socket. Clients that connect in
        between are disconnected, which is harmless but would be logged. -->
   <logger name="io.netty.bootstrap.ServerBootstrap" level="ERROR"/>
+  <!-- On a machine without a network, every command would warn that the ids of its sockets are random. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <!-- Vert.x closes a client again when the garbage collector finds it, also after its event loops have ended. -->
   <logger name="io.netty.util.concurrent.DefaultPromise.rejectedExecution" level="OFF"/>
   <root level="WARN">
