@@ -133,7 +133,10 @@ STOCK = '# mypy: disable-error-code="attr-defined"\n'
 
 
 def programs_of(guide):
-    examples = re.findall(r"^```python\n(.*?)^```", guide.read_text(encoding="utf-8"), re.M | re.S)
+    text = guide.read_text(encoding="utf-8")
+    for module in re.findall(r"Save this as `(\w+)\.py`", text):  # its code comes earlier in the same program
+        text = re.sub(r"(?m)^from %s import .*\n" % module, "", text)
+    examples = re.findall(r"^```python\n(.*?)^```", text, re.M | re.S)
     if examples and guide.stem != "README":  # they continue each other
         examples = [GIVEN.get(guide.stem, "") + "\n".join(examples)]
     return [STOCK + each if "import SyncManager" in each else each for each in examples]
