@@ -137,22 +137,25 @@ test('whatever a host sends, every call ends', async () => {
 });
 
 test('a host that returns after the lease: only clients that hold something have lost their session', async () => {
-  const answer = (frame, connection) => {
-    if (frame.body?.op === 'acquire') connection.answer(frame, { result: true });
-    else if (frame.body?.op === 'get' && there.proofs.length > 2) connection.answer(frame, { result: 7 });
+  const returning = async () => {
+    const there = await host((frame, connection) => {
+      if (frame.body?.op === 'acquire') connection.answer(frame, { result: true });
+      else if (frame.body?.op === 'get' && there.proofs.length > 1) connection.answer(frame, { result: 7 });
+    });
+    return there;
   };
-  const there = await host(answer);
-  const [free, holder] = [await client(there, { lease: 200 }), await client(there, { lease: 200 })];
+  const hosts = [await returning(), await returning()]; // one for each client, to know that both have seen the break
+  const [free, holder] = [await client(hosts[0], { lease: 200 }), await client(hosts[1], { lease: 200 })];
   await holder.at(new Reference('door', 'lock', 1)).acquire();
   const sent = counter(free).get();
   const lost = counter(holder).get();
-  await there.refuse();
+  await Promise.all(hosts.map((each) => each.refuse()));
   const unsent = [counter(free).get(), counter(holder).get()];
   await assert.rejects(lost, errors.Unknown);
   await assert.rejects(unsent[1], errors.Unavailable);
-  there.accept();
+  hosts.forEach((each) => each.accept());
   assert.deepEqual(await Promise.all([sent, unsent[0], counter(holder).get()]), [7, 7, 7]);
-  assert.ok(there.proofs.slice(2).some(({ resume }) => resume) && there.proofs.slice(2).some(({ resume }) => !resume));
+  assert.deepEqual(hosts.map(({ proofs }) => proofs.at(-1).resume !== undefined), [true, false]);
 });
 
 test("an aborted call's answer reaches no other call", async () => {
