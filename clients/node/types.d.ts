@@ -811,7 +811,8 @@ export interface SharedPool<V = any> extends SharedObject {
       attempts: number; first_pause_ms: number; longest_pause_ms: number } | null; then: { op: string; args: any; slot:
       any } | null; or_else: { op: string; args: any; slot: any } | null; dropped: boolean })[] | null;
       cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[]
-      | null } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null }>;
+      | null } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?:
+      string[] | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -920,17 +921,17 @@ export interface SharedPool<V = any> extends SharedObject {
       timeout_ms: Integer; attempts: Integer; first_pause_ms: Integer; longest_pause_ms: Integer } | null; then: { op:
       string; args: unknown; slot: unknown } | null; or_else: { op: string; args: unknown; slot: unknown } | null;
       dropped: boolean })[] | null; cancelled_tasks?: readonly string[] | null; entries?: readonly ({ name: string;
-      cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null } | null })[],
-      most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function:
-      string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code:
-      V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid:
-      string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number; object: string;
-      method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type:
-      string; key: string; method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?:
-      boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?:
-      boolean | null; task?: { id: string; number: number; wants_result: boolean } | null; entries?: any | null;
-      entries_token?: number | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type:
-      'cancel_task'; id: number })[]>;
+      cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null } | null;
+      warnings?: readonly string[] | null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type:
+      'call_function'; id: number; function: string; args: V[]; named: any; attempt: number; timeout: number | null } |
+      { type: 'run_code'; id: number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | {
+      type: 'make_object'; id: number; typeid: string; args: V[]; named: any; timeout: number | null } | { type:
+      'call_method'; id: number; object: string; method: string; args: V[]; named: any; timeout: number | null } | {
+      type: 'call_actor'; id: number; turn: { type: string; key: string; method: string; version: number; state: any;
+      reminders: any; now_ms: number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?:
+      boolean | null; trace?: any | null; takes_plans?: boolean | null; task?: { id: string; number: number;
+      wants_result: boolean } | null; entries?: any | null; entries_token?: number | null }; args: V[]; named: any } | {
+      type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,
@@ -1866,8 +1867,8 @@ export interface Host {
       ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } | null;
       kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
-      text: string } | null })[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what:
-      string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
+      text: string } | null })[]; warnings: string[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
+      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

@@ -6,6 +6,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -22,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * A durable object of your own, one for each key. Extend this class, and implement an interface that is marked {@link
- * SharedType}. The first call of {@code TYPE/KEY} makes the actor.
+ * SharedType}. Mark the class {@link Strict}. The first call of {@code TYPE/KEY} makes the actor.
  *
  * <pre>{@code
  * public class CartActor extends Actor<CartActor.State> implements Cart {
@@ -154,7 +155,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
   protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
     Effects effects = effects();
     String target = object().nameOf(type, key);
-    Recorder.calls(type, target, message).forEach(call -> effects.send(call, true));
+    Recorder.calls(type, target, object().strictness(), message).forEach(call -> effects.send(call, true));
   }
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
@@ -183,7 +184,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
       throw new HoldfastException.BadArguments("the function of a request to '" + target + "' must return the Future "
           + "of its call as it is; use the result in the operation that you give to then()");
     }
-    return planned(effects.send(made.to(target), true), OperationModel.resultType(made.operation().method()));
+    return planned(effects.send(made.to(target, Strictness.ALWAYS), true),
+        OperationModel.resultType(made.operation().method()));
   }
 
   /**
@@ -210,7 +212,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
     Effects effects = effects();
     Recorder.Recorded made = Recorder.one(Recorder.modelOfTasks(type), "a task",
         proxy -> call.accept(type.cast(proxy)));
-    return new PlannedTask(planned(effects.task(made.to(made.type().name()), TaskTerms.DEFAULT),
+    return new PlannedTask(planned(effects.task(made.to(made.type().name(), Strictness.ALWAYS), TaskTerms.DEFAULT),
         OperationModel.resultType(made.operation().method())), effects);
   }
 
@@ -234,8 +236,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
     String target = object().nameOf(type, key);
-    return question.apply(type.cast(TypedProxies.of(Recorder.model(type), (operation, arguments) ->
-        object().ask(this, target, operation.name(), arguments))));
+    return question.apply(type.cast(TypedProxies.of(Recorder.model(type), object().strictness(),
+        (operation, arguments) -> object().ask(this, target, operation.name(), arguments))));
   }
 
   /** Asks any object by its name, as {@link #ask(Class, String, Function)} does. */

@@ -12,7 +12,9 @@ import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateOutline;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.Warnings;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectType;
@@ -30,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A user's class of actors: its operations, the form of its state, and how to make an instance. Immutable. */
+/** A user's class of actors: its operations, the form of its state, and how to make an instance. Thread-safe. */
 final class ActorClass {
   private static final ClassValue<Boolean> OVERRIDES_REFUSED = new ClassValue<>() {
     @Override
@@ -49,6 +51,7 @@ final class ActorClass {
   private final Supplier<? extends Actor<?>> factory;
   private final ActorDeployment deployment;
   private final ActorRules rules;
+  private final Warnings warnings = new Warnings();
 
   /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
   ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory, ActorDeployment deployment) {
@@ -69,7 +72,8 @@ final class ActorClass {
     }
     requireMarksInInterface(implementation, model);
     type = ActorObject.STORED.withModel(model);
-    state = StateModel.ofActor(implementation, recordOf(implementation));
+    state = StateModel.ofActor(implementation, recordOf(implementation),
+        Strictness.of(implementation, declaration, warnings));
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
       throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
@@ -159,6 +163,10 @@ final class ActorClass {
 
   StateModel state() {
     return state;
+  }
+
+  Warnings warnings() {
+    return warnings;
   }
 
   /** Whether it has a {@code refused} of its own. */

@@ -82,13 +82,17 @@ final class ActorCounts {
     delay = null;
   }
 
-  /** @param message the one that has waited longest; null if none waits */
-  synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls) {
+  /**
+   * @param message the one that has waited longest; null if none waits
+   * @param code null if no class of the type is deployed
+   */
+  synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, ActorClass code) {
     Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
         : new Event(nowMs - delayedSinceMs, delay);
     return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
         Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
-        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList());
+        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(),
+        code == null ? List.of() : code.warnings().list());
   }
 }

@@ -17,6 +17,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ManualLoop;
@@ -111,7 +112,9 @@ public final class ActorKit<T> {
   /** A proxy for any actor of the kit's classes. */
   public <O> O actor(Class<O> type, String otherKey) {
     String target = ActorNames.of(type, otherKey);
-    return type.cast(TypedProxies.of(Recorder.model(type), (operation, arguments) -> {
+    ActorClass code = classes.find(ActorNames.type(target));
+    Strictness strictness = code == null ? Strictness.of(type) : code.state().strictness();
+    return type.cast(TypedProxies.of(Recorder.model(type), strictness, (operation, arguments) -> {
       if (!table.covers(target)) {
         throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "
             + "ActorKit.of(Actors.of(…), …)");
@@ -266,6 +269,11 @@ public final class ActorKit<T> {
   /** What {@code holdfast top} would show of the actor's type: messages that wait, and those that have failed. */
   public ActorUse use() {
     return table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
+  }
+
+  /** The warnings that {@code holdfast top} would show for the kit's classes, each once. See {@link Strict}. */
+  public List<String> warnings() {
+    return table.use().stream().flatMap(use -> use.warnings().stream()).toList();
   }
 
   /** What {@code holdfast failed} would list: the messages and reminders of all actors that have failed, or wait. */

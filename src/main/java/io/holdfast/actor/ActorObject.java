@@ -28,6 +28,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Failures;
@@ -287,8 +288,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     try {
       List<ActorFact> facts = wanted.facts(home.journal().protocol());
       if (!home.code().isInWorkers()) {
-        instances.fields().requireUnchanged(operation.reads(), !facts.isEmpty(), outcome.result());
-        operation.requireResultArrives(outcome.result());
+        instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), outcome.result());
+        operation.checkResultArrives(outcome.result(), strictness());
       }
       if (!facts.isEmpty()) {
         requireMayChange(operation);
@@ -643,6 +644,10 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return home.code().type().model();
   }
 
+  Strictness strictness() {
+    return home.code().state().strictness();
+  }
+
   long wallClockMs() {
     return wallMs();
   }
@@ -660,7 +665,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** The one call that the function makes of this actor. */
   @SuppressWarnings("unchecked") // else the function fails with a ClassCastException
   <T> ObjectCall ownCall(Consumer<T> function) {
-    List<ObjectCall> calls = Recorder.calls((Class<T>) model().declaration(), home.name(), function);
+    List<ObjectCall> calls = Recorder.calls((Class<T>) model().declaration(), home.name(), strictness(), function);
     if (calls.size() > 1) {
       throw new BadArguments("a reminder calls one operation, not " + calls.size() + "; set one for each");
     }

@@ -416,7 +416,8 @@ public final class ActorTable {
     long nowMs = shards.get(0).loop().nowMs();
     Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls().stalls().stream())
         .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
-    return counts.values().stream().map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type)))
+    return counts.values().stream()
+        .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type), classes.find(type.type)))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
         .sorted(Comparator.comparing(ActorUse::type)).toList();
   }

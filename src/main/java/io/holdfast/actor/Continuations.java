@@ -7,6 +7,7 @@ import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -124,7 +125,7 @@ final class Continuations {
     for (int i = 0; i < call.operation().parameters().size(); i++) {
       if (i != slot) {
         try {
-          values.add(call.operation().argument(i, call.arguments()[i]));
+          values.add(call.operation().argument(i, call.arguments()[i], Strictness.ALWAYS));
         } catch (IllegalArgumentException e) {
           throw new BadArguments(call.type().name() + "." + call.operation().name() + ": " + e.getMessage());
         }

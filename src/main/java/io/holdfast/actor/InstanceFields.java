@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.ObjectContents;
+import io.holdfast.model.Strictness;
 import io.holdfast.object.Failures;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -11,18 +12,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds a change that an operation has left in a field of its {@link Actor}, where unloading would lose it. It watches
  * fields that hold data and are not transient. Most classes have none, and then it costs nothing.
  */
 final class InstanceFields {
-  private static final Logger log = LoggerFactory.getLogger(InstanceFields.class);
   /** Of a larger collection only the size and this many items are compared, so that a table slows no call. */
   private static final int ITEMS = 16;
   private static final ClassValue<OfClass> OF_CLASS = new ClassValue<>() {
@@ -34,17 +30,18 @@ final class InstanceFields {
         Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::isWatched).forEach(fields::add);
         Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::mayBeLazy).forEach(lazy::add);
       }
-      return new OfClass(List.copyOf(fields), List.copyOf(lazy), ConcurrentHashMap.newKeySet());
+      return new OfClass(List.copyOf(fields), List.copyOf(lazy));
     }
   };
 
   private final Supplier<Actor<?>> factory;
+  private final Strictness strictness;
   private Actor<?> actor; // of the operation that runs
   private List<Field> watched;
   private List<Seen> before = List.of();
   private int unsetBefore;
 
-  private record OfClass(List<Field> fields, List<Field> lazy, Set<Field> logged) {
+  private record OfClass(List<Field> fields, List<Field> lazy) {
   }
 
   private record Seen(Field field, Object value, int size, int sample) {
@@ -53,7 +50,8 @@ final class InstanceFields {
     }
   }
 
-  InstanceFields(Actor<?> made, Supplier<Actor<?>> factory) {
+  InstanceFields(Actor<?> made, Supplier<Actor<?>> factory, Strictness strictness) {
+    this.strictness = strictness;
     this.factory = factory;
     watched = OF_CLASS.get(made.getClass()).fields();
   }
@@ -98,9 +96,9 @@ final class InstanceFields {
    * Call this when the operation has succeeded.
    *
    * @param reads whether it is marked so
-   * @throws Failed if the change of a field was all that it did, and the next instance would not have that
+   * @throws Failed if the class is strict, and all that the operation did was a change that unloading would lose
    */
-  void requireUnchanged(boolean reads, boolean hasFacts, Object result) {
+  void checkUnchanged(boolean reads, boolean hasFacts, Object result) {
     if (before.isEmpty()) {
       return;
     }
@@ -122,7 +120,7 @@ final class InstanceFields {
       }
     }
     // What changes while a client is made on first use belongs to that, as a flag or the time of its next refresh does.
-    if (purpose != null && !reads && !hasFacts && countUnset() >= unsetBefore) {
+    if (strictness.isStrict() && purpose != null && !reads && !hasFacts && countUnset() >= unsetBefore) {
       throw new Failed("TypeError", "the operation has changed the field " + name(purpose) + ", which is lost "
           + "when the actor is unloaded, so it had no effect; keep that in the state, or mark a cache transient");
     }
@@ -152,10 +150,8 @@ final class InstanceFields {
   /** A program with a cache is right, and nothing tells a cache from a slip for sure. So this only warns. */
   private void takeForCache(Field field) {
     forget(field);
-    if (OF_CLASS.get(actor.getClass()).logged().add(field)) {
-      log.warn("An operation has changed the field {}, which is lost when the actor is unloaded. Keep that in the "
-          + "state, or mark the field transient if it is a cache", name(field));
-    }
+    strictness.warn("An operation has changed the field " + name(field) + ", which is lost when the actor is unloaded. "
+        + "Keep that in the state, or mark the field transient if it is a cache");
   }
 
   private void forget(Field field) {

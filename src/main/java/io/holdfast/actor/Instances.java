@@ -57,7 +57,7 @@ final class Instances {
     forget();
     Actor<?> fresh = code.newInstance();
     fresh.belongTo(owner);
-    fields = new InstanceFields(fresh, code::newInstance);
+    fields = new InstanceFields(fresh, code::newInstance, owner.strictness());
     made = fresh;
     latest = canCopy(fresh) ? copy(fresh) : fresh;
     return latest;

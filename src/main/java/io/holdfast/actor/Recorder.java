@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
@@ -40,9 +41,9 @@ final class Recorder {
   /** A call of a proxy. @param arguments null for none @param returned by the proxy */
   record Recorded(TypeModel type, OperationModel operation, Object[] arguments, Object returned) {
     /** @throws BadArguments if an argument has no value */
-    ObjectCall to(String target) {
+    ObjectCall to(String target, Strictness sender) {
       return new ObjectCall(target, operation.name(),
-          operation.inOneValue(TypedProxies.values(type, operation, arguments)));
+          operation.inOneValue(TypedProxies.values(type, operation, arguments, sender)));
     }
   }
 
@@ -60,9 +61,11 @@ final class Recorder {
   }
 
   /** @throws BadArguments if the function calls no operation, or an argument has no value */
-  static <T> List<ObjectCall> calls(Class<T> declaration, String target, Consumer<? super T> function) {
+  static <T> List<ObjectCall> calls(Class<T> declaration, String target, Strictness sender,
+      Consumer<? super T> function) {
     List<ObjectCall> calls = new ArrayList<>(1);
-    function.accept(declaration.cast(proxy(model(declaration), NO_ANSWER, call -> calls.add(call.to(target)))));
+    function.accept(declaration.cast(proxy(model(declaration), NO_ANSWER,
+        call -> calls.add(call.to(target, sender)))));
     if (calls.isEmpty()) {
       throw new BadArguments("the function for '" + target + "' has called no operation; call one on the proxy that "
           + "it is given");

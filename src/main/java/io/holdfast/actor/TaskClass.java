@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.CallSpan;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
@@ -168,7 +169,7 @@ final class TaskClass extends TaskCode {
         return;
       }
       try {
-        method.requireResultArrives(done.result());
+        method.checkResultArrives(done.result(), Strictness.ALWAYS);
         run.returned(method.resultValue(done.result()));
       } catch (RuntimeException | StackOverflowError e) {
         run.threw(new Failed("TypeError", run + " has run, but its result cannot be stored: "

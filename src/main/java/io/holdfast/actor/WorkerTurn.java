@@ -254,6 +254,7 @@ final class WorkerTurn {
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
       }
+      outcome.warnings().ifPresent(all -> all.forEach(home.code().warnings()::add));
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
       result.tryComplete((Value) outcome.result());
     } catch (RuntimeException refused) {

@@ -51,7 +51,12 @@ final class CopyCheck {
 
   static CopyCheck between(Object original, Object copy) {
     CopyCheck check = new CopyCheck(null);
-    check.compare(original, copy, null);
+    try {
+      check.compare(original, copy, null);
+    } catch (RuntimeException | StackOverflowError e) { // it calls equals() and hashCode() of users
+      check.add(Kind.DATA, null, "cannot be compared with its copy, because that throws " + e.getClass().getName()
+          + ". Correct its equals() and hashCode(), or use records", null);
+    }
     return check;
   }
 

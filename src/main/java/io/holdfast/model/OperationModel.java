@@ -51,6 +51,7 @@ public final class OperationModel {
   private final boolean answersWithData;
   private final boolean triesArguments;
   private final boolean triesResult;
+  private final Strictness strictness;
   private final LazyHandle handle;
   private final int waitParameter;
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
@@ -58,11 +59,13 @@ public final class OperationModel {
 
   /**
    * @param variables what the type variables of the method's class stand for
-   * @param isTried whether to refuse arguments and results that would not arrive as they are
+   * @param isTried whether to check that arguments and results arrive as they are
+   * @param strictness of the declaration
    * @throws IllegalArgumentException when a parameter or the result can never be a value
    */
   OperationModel(String typeName, Method method, Conversions arguments, Conversions results, TypeBindings variables,
-      MethodHandles.Lookup lookup, boolean isTried) throws IllegalAccessException {
+      MethodHandles.Lookup lookup, boolean isTried, Strictness strictness) throws IllegalAccessException {
+    this.strictness = strictness;
     Operation declared = method.getAnnotation(Operation.class);
     this.method = method;
     name = Names.snakeCase(method.getName());
@@ -90,7 +93,7 @@ public final class OperationModel {
     handle = new LazyHandle(lookup.unreflect(method), count, SPREAD);
     Method earlier = method.isAnnotationPresent(FormerArguments.class) ? null : former(method);
     former = earlier == null ? null
-        : new OperationModel(typeName, earlier, arguments, results, variables, lookup, isTried);
+        : new OperationModel(typeName, earlier, arguments, results, variables, lookup, isTried, strictness);
   }
 
   private static boolean isPlain(Type type, TypeBindings variables) {
@@ -119,6 +122,7 @@ public final class OperationModel {
     answersWithData = false;
     triesArguments = false;
     triesResult = false;
+    strictness = Strictness.ALWAYS;
     waitParameter = -1;
     handle = null;
   }
@@ -255,15 +259,22 @@ public final class OperationModel {
     return object instanceof Value value ? value : result.toValue(object);
   }
 
-  /** @throws Failed if a caller in Java would get something else than this result */
-  public void requireResultArrives(Object object) {
+  /** @throws Failed if a caller in Java would get something else than this result of a strict class */
+  public void checkResultArrives(Object object, Strictness sender) {
     try {
       if (triesResult) {
-        RoundTrip.requireArrives(object, resultValue(object), result);
+        report("The result", RoundTrip.lossOnArrival(object, resultValue(object), result), sender);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", name + " gave a result that cannot be sent: " + e.getMessage()
           + ". The operation had no effect");
+    }
+  }
+
+  private void report(String what, String loss, Strictness sender) {
+    if (loss != null) {
+      sender.refuseOrWarn(what + " of " + name + " does not arrive as it was sent: " + loss,
+          () -> new IllegalArgumentException(loss));
     }
   }
 
@@ -299,9 +310,14 @@ public final class OperationModel {
   /**
    * Converts the arguments of a typed proxy's method to values.
    *
-   * @throws IllegalArgumentException when one has no value, or would not arrive as it is
+   * @throws IllegalArgumentException when one has no value, or would not arrive as it is at a strict declaration
    */
   public Arguments arguments(Object[] objects) {
+    return arguments(objects, strictness);
+  }
+
+  /** The same for a call that an actor makes, which may be strict itself. */
+  public Arguments arguments(Object[] objects, Strictness sender) {
     if (objects == null || objects.length == 0) {
       return Arguments.none();
     }
@@ -313,17 +329,18 @@ public final class OperationModel {
     }
     Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {
-      values[i] = argument(i, objects[i]);
+      values[i] = argument(i, objects[i], sender);
     }
     return Arguments.positional(values);
   }
 
   /** One of them, by its position. */
-  public Value argument(int index, Object object) {
+  public Value argument(int index, Object object, Strictness sender) {
     Conversion conversion = parameters.models().get(index).conversion();
     Value value = conversion.toValue(object);
     if (triesArguments) {
-      RoundTrip.requireArrives(object, value, conversion);
+      report("An argument", RoundTrip.lossOnArrival(object, value, conversion),
+          strictness.isStrict() ? strictness : sender);
     }
     return value;
   }

@@ -52,29 +52,27 @@ final class RoundTrip {
   }
 
   /**
-   * Requires that a receiver in Java gets what an argument or a result says. What its class does not write was never
+   * Checks that a receiver in Java gets what an argument or a result says. What its class does not write was never
    * meant for the receiver, and of a subclass it expects only the declared class. So this asks less than of a state.
    *
-   * @throws IllegalArgumentException if the receiver would get something else
+   * @return what the receiver would get differently; null for nothing
    */
-  static void requireArrives(Object object, Value value, Conversion conversion) {
+  static String lossOnArrival(Object object, Value value, Conversion conversion) {
     Object copy;
     try {
       copy = conversion.toJava(value);
     } catch (RuntimeException unreadable) {
-      return; // no silent loss: the receiver says so, and one in another language may be able to read it
+      return null; // no silent loss: the receiver says so, and one in another language may be able to read it
     }
     Loss data = null;
     boolean hasSubclass = false; // then the two values differ anyway
     for (Loss loss : CopyCheck.between(object, copy).losses()) {
       if (loss.kind() == Kind.ORDER) {
-        throw new IllegalArgumentException(loss.what());
+        return loss.what();
       }
       data = data == null && loss.kind() == Kind.DATA ? loss : data;
       hasSubclass |= loss.kind() == Kind.SUBCLASS;
     }
-    if (data != null && !hasSubclass && !conversion.toValue(copy).equals(value)) {
-      throw new IllegalArgumentException(data.what());
-    }
+    return data != null && !hasSubclass && !conversion.toValue(copy).equals(value) ? data.what() : null;
   }
 }

@@ -33,41 +33,65 @@ import org.jetbrains.annotations.ApiStatus;
  * {@code Set} tell that. Each number is a place among the dicts, lists and sets of the state, in the order of its text.
  *
  * @param natural these come back as a {@code TreeMap} or {@code TreeSet}
- * @param compared these had a comparator, which is code. They come back in their order, and refuse new members
+ * @param compared these had a comparator, which is code. They come back in their order. In a strict class, they
+ *     refuse new members
  */
 @ApiStatus.Internal
 public record SortedParts(List<Integer> natural, List<Integer> compared) {
   public static final SortedParts NONE = new SortedParts(List.of(), List.of());
-  /** While a state is converted: its sorted values, and whether in natural order. Jackson hands on no argument. */
-  private static final ThreadLocal<Map<Value, Boolean>> MARKS = new ThreadLocal<>();
+  /** While a state is converted: its sorted values, and how each is sorted. Jackson hands on no argument. */
+  private static final ThreadLocal<Map<Value, Sorting>> MARKS = new ThreadLocal<>();
 
   /** A value, and what was sorted in it. */
-  record Noted(Value value, SortedParts sorted) {
+  record Noted(Value value, SortedParts sorted, Map<Value, Sorting> sortings) {
+  }
+
+  /**
+   * How one map or set is sorted.
+   *
+   * @param comparator null if the order is natural, and once the actor has been unloaded
+   * @param strictness null while a state is written
+   */
+  record Sorting(boolean isNatural, Comparator<?> comparator, Strictness strictness) {
+    private static final String RISK = "map or set of the state had a comparator, which is not stored, so it cannot "
+        + "sort a new member%s; copy it into a new sorted one and give that to setState(), or let the record's "
+        + "constructor build it";
+    private static final String WARNING = "A " + RISK.formatted(" once the actor has been unloaded");
+
+    /** Returns the comparator for a new member, or null if that has to go to the end. */
+    @SuppressWarnings("unchecked") // it has sorted the same members
+    <T> Comparator<T> forNewMember() {
+      strictness.refuseOrWarn(WARNING, () -> new IllegalStateException("a " + RISK.formatted("")));
+      return (Comparator<T>) comparator;
+    }
   }
 
   static Noted toValue(Conversion conversion, Object state) {
-    Map<Value, Boolean> marks = new IdentityHashMap<>(2);
+    Map<Value, Sorting> marks = new IdentityHashMap<>(2);
     Value value = with(marks, () -> conversion.toValue(state));
     if (marks.isEmpty()) {
-      return new Noted(value, NONE);
+      return new Noted(value, NONE, Map.of());
     }
     SortedParts sorted = new SortedParts(new ArrayList<>(), new ArrayList<>());
     walk(value, 0, (part, place) -> {
       if (marks.containsKey(part)) {
-        (marks.get(part) ? sorted.natural : sorted.compared).add(place);
+        (marks.get(part).isNatural() ? sorted.natural : sorted.compared).add(place);
       }
     });
-    return new Noted(value, sorted);
+    return new Noted(value, sorted, marks);
   }
 
-  Object toJava(Conversion conversion, Value state) {
+  /** @param known as noted when this very value was written; empty if it comes from the journal */
+  Object toJava(Conversion conversion, Value state, Map<Value, Sorting> known, Strictness strictness) {
     if (!equals(NONE)) {
       List<Value> parts = new ArrayList<>();
       walk(state, 0, (part, place) -> parts.add(part));
       try {
-        Map<Value, Boolean> marks = new IdentityHashMap<>();
-        natural.forEach(place -> marks.put(parts.get(place), true));
-        compared.forEach(place -> marks.put(parts.get(place), false));
+        Map<Value, Sorting> marks = new IdentityHashMap<>();
+        natural.forEach(place -> marks.put(parts.get(place), new Sorting(true, null, strictness)));
+        compared.stream().map(parts::get).forEach(part -> marks.put(part,
+            new Sorting(false, !known.isEmpty() && known.containsKey(part) ? known.get(part).comparator : null,
+                strictness)));
         return with(marks, () -> conversion.toJava(state));
       } catch (RuntimeException unsorted) { // a later class may have keys without an order, and the state must open
         return conversion.toJava(state);
@@ -104,8 +128,8 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     return all;
   }
 
-  private static <T> T with(Map<Value, Boolean> marks, Supplier<T> conversion) {
-    Map<Value, Boolean> outer = MARKS.get();
+  private static <T> T with(Map<Value, Sorting> marks, Supplier<T> conversion) {
+    Map<Value, Sorting> outer = MARKS.get();
     MARKS.set(marks);
     try {
       return conversion.get();
@@ -134,11 +158,12 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
   /** @return the value, which is that of this map or set */
   static Value note(Object items, Value value) {
     boolean isSorted = items instanceof SortedMap || items instanceof SortedSet || hadComparator(items);
-    Map<Value, Boolean> marks = isSorted ? MARKS.get() : null;
+    Map<Value, Sorting> marks = isSorted ? MARKS.get() : null;
     if (marks != null) {
-      Comparator<?> order = CollectionRules.comparator(items);
+      Comparator<?> order = items instanceof ComparedMap<?, ?> map ? map.sorting.comparator
+          : items instanceof ComparedSet<?> set ? set.sorting.comparator : CollectionRules.comparator(items);
       if (order != String.CASE_INSENSITIVE_ORDER && !(order instanceof Collator)) { // these also change what is found
-        marks.put(value, order == null && !hadComparator(items));
+        marks.put(value, new Sorting(order == null && !hadComparator(items), order, null));
       }
     }
     return value;
@@ -150,17 +175,19 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
   /** @param made of the value, for a place of the declared type */
   static Object restore(Value value, Object made, Class<?> declared) {
-    Boolean isNatural = markOf(value);
-    if (isNatural == null) {
+    Sorting sorting = markOf(value);
+    if (sorting == null) {
       return made;
     }
-    Object sorted = made instanceof LinkedHashMap<?, ?> map ? isNatural ? new TreeMap<>(map) : new ComparedMap<>(map)
-        : made instanceof LinkedHashSet<?> set ? isNatural ? new TreeSet<>(set) : new ComparedSet<>(set) : made;
+    Object sorted = made instanceof LinkedHashMap<?, ?> map
+        ? sorting.isNatural ? new TreeMap<>(map) : new ComparedMap<>(map, sorting)
+        : made instanceof LinkedHashSet<?> set
+            ? sorting.isNatural ? new TreeSet<>(set) : new ComparedSet<>(set, sorting) : made;
     return declared.isInstance(sorted) ? sorted : made;
   }
 
-  private static Boolean markOf(Value value) {
-    Map<Value, Boolean> marks = MARKS.get();
+  private static Sorting markOf(Value value) {
+    Map<Value, Sorting> marks = MARKS.get();
     return marks == null ? null : marks.get(value);
   }
 
@@ -168,16 +195,12 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     return items instanceof ComparedMap || items instanceof ComparedSet;
   }
 
-  private static IllegalStateException lacksComparator() {
-    return new IllegalStateException("a map or set of the state had a comparator, which is not stored, so it cannot "
-        + "sort a new member; copy it into a new sorted one and give that to setState(), or let the record's "
-        + "constructor build it");
-  }
-
   private static final class ComparedMap<K, V> extends AbstractMap<K, V> {
-    private final Map<K, V> entries;
+    private final Sorting sorting;
+    private Map<K, V> entries;
 
-    ComparedMap(Map<K, V> entries) {
+    ComparedMap(Map<K, V> entries, Sorting sorting) {
+      this.sorting = sorting;
       this.entries = entries;
     }
 
@@ -198,17 +221,22 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
     @Override
     public V put(K key, V value) {
-      if (!containsKey(key)) {
-        throw lacksComparator();
+      Comparator<K> order = entries instanceof TreeMap || containsKey(key) ? null : sorting.forNewMember();
+      if (order != null) {
+        Map<K, V> sorted = new TreeMap<>(order);
+        sorted.putAll(entries);
+        entries = sorted;
       }
       return entries.put(key, value);
     }
   }
 
   private static final class ComparedSet<E> extends AbstractSet<E> {
-    private final Set<E> members;
+    private final Sorting sorting;
+    private Set<E> members;
 
-    ComparedSet(Set<E> members) {
+    ComparedSet(Set<E> members, Sorting sorting) {
+      this.sorting = sorting;
       this.members = members;
     }
 
@@ -229,10 +257,13 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
     @Override
     public boolean add(E member) {
-      if (!contains(member)) {
-        throw lacksComparator();
+      Comparator<E> order = members instanceof TreeSet || contains(member) ? null : sorting.forNewMember();
+      if (order != null) {
+        Set<E> sorted = new TreeSet<>(order);
+        sorted.addAll(members);
+        members = sorted;
       }
-      return false;
+      return members.add(member);
     }
   }
 }

@@ -44,8 +44,9 @@ public final class StateModel {
   private final boolean isImmutable;
   private final boolean upgrades;
   private final boolean isOfActor;
+  private final Strictness strictness;
 
-  private StateModel(Class<?> type, Class<?> record, long version, boolean isOfActor) {
+  private StateModel(Class<?> type, Class<?> record, long version, boolean isOfActor, Strictness strictness) {
     if (version < 1) {
       throw new IllegalArgumentException(type.getName() + " is marked @StateVersion(" + version
           + "); versions start at 1");
@@ -53,6 +54,7 @@ public final class StateModel {
     this.type = type;
     this.version = version;
     this.isOfActor = isOfActor;
+    this.strictness = strictness;
     recordClass = record;
     shape = shapeOf(record);
     recordType = TypeFactory.defaultInstance().constructType(record);
@@ -83,7 +85,7 @@ public final class StateModel {
       throw new IllegalArgumentException(type.getName() + " implements StateForm but has no version; mark it "
           + "@StateVersion(1)");
     }
-    return new StateModel(type, recordOf(type), version.value(), false);
+    return new StateModel(type, recordOf(type), version.value(), false, Strictness.of(type));
   }
 
   /**
@@ -92,8 +94,13 @@ public final class StateModel {
    * @throws IllegalArgumentException when a component of the record can never be a value
    */
   public static StateModel ofActor(Class<?> type, Class<?> record) {
+    return ofActor(type, record, Strictness.of(type));
+  }
+
+  /** The same for a class that is deployed, and has its own warnings. */
+  public static StateModel ofActor(Class<?> type, Class<?> record, Strictness strictness) {
     StateVersion version = type.getAnnotation(StateVersion.class);
-    return new StateModel(type, record, version == null ? 1 : version.value(), true);
+    return new StateModel(type, record, version == null ? 1 : version.value(), true, strictness);
   }
 
   private static Class<?> recordOf(Class<?> type) {
@@ -111,9 +118,9 @@ public final class StateModel {
     return state;
   }
 
-  private static Conversion shapeOf(Class<?> state) {
+  private Conversion shapeOf(Class<?> state) {
     boolean isOneValue = JacksonMarks.isOneValue(state);
-    if (isOneValue && state.getRecordComponents().length > 1) {
+    if (isOneValue && state.getRecordComponents().length > 1 && strictness.isStrict()) { // nothing is lost
       throw new IllegalArgumentException("the state " + state.getName() + " has a @JsonValue, but a state is stored by "
           + "its components; remove the annotation");
     }
@@ -148,6 +155,10 @@ public final class StateModel {
     return type;
   }
 
+  public Strictness strictness() {
+    return strictness;
+  }
+
   /** The class's {@link StateVersion}. */
   public long version() {
     return version;
@@ -174,17 +185,21 @@ public final class StateModel {
     private final DictValue parts;
     private final byte[] json; // to compare states: 1 and 1.0 are equal values, but different states
     private final SortedParts sorted;
+    private final Map<Value, SortedParts.Sorting> sortings; // by the identity of the parts
     private Object state;
     private Object spare; // read from the parts, and given to nobody yet; null if there is none
+    private boolean isLossy; // a call has left more in the record than a copy would have, and the class is not strict
     private boolean isOfCall; // a call has left it. Otherwise it was there before, and must open whatever it lacks
     private StateForm<Record> owner; // null unless it is of a plain class
     private Set<Loss> standing = Set.of(); // no call has made these. They do no harm until the state is stored
     private Set<Loss> excused = Set.of(); // these do no harm even then
 
-    private Written(Object state, DictValue parts, SortedParts sorted, byte[] json) {
+    private Written(Object state, DictValue parts, SortedParts sorted, Map<Value, SortedParts.Sorting> sortings,
+        byte[] json) {
       this.state = state;
       this.parts = parts;
       this.sorted = sorted;
+      this.sortings = sortings;
       this.json = json;
     }
 
@@ -245,28 +260,30 @@ public final class StateModel {
 
   /**
    * The same state for the next operation, in a record that no earlier one can reach: a callback that has outlived its
-   * operation may still change a list that it took from the state.
+   * operation may still change a list that it took from the state. But a record that has more than its copy is used
+   * until the actor is unloaded, as in version 0.3.
    *
    * @param isStored whether the journal has it in this form
    * @return null if the state has to be loaded anew
    */
   public Written forNext(Written last, boolean isStored) {
-    if (isImmutable) {
+    if (isImmutable || last.isLossy) {
       return last;
     }
     return isStored && showsChanges
-        ? new Written(last.spare != null ? last.spare : copyOf(last), last.parts, last.sorted, last.json) : null;
+        ? new Written(last.spare != null ? last.spare : copyOf(last), last.parts, last.sorted, last.sortings, last.json)
+        : null;
   }
 
   private Object copyOf(Written written) {
-    return written.sorted.toJava(shape, written.parts);
+    return written.sorted.toJava(shape, written.parts, written.sortings, strictness);
   }
 
   /**
    * Converts the state that a call of an actor has left.
    *
    * @param before the state that the call found
-   * @throws Failed as {@link #write(Supplier)}, and if the call has changed only what is not written
+   * @throws Failed as {@link #write(Supplier)}, and if the call of a strict class has changed only what is not written
    */
   public Written write(Supplier<?> source, Written before) {
     return after(before, convert(source));
@@ -287,10 +304,11 @@ public final class StateModel {
         throw new IllegalStateException("it is null");
       }
       SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, state)
-          : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE);
+          : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
       if (noted.value() instanceof DictValue parts) {
         // nested as deep as in its fact, so that the limit on nesting is met here
-        return new Written(state, parts, noted.sorted(), ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
+        return new Written(state, parts, noted.sorted(), noted.sortings(),
+            ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
       }
       throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
     } catch (RuntimeException | Error e) {
@@ -303,14 +321,14 @@ public final class StateModel {
     written.excused = before.excused;
     if (written.isSameAs(before)) {
       written.standing = before.standing;
-      if (written.standing != null && (!showsChanges || written.state != before.state)) {
+      if (written.standing != null && (!showsChanges || before.isLossy || written.state != before.state)) {
         requireComesBack(written, written.standing);
       }
     }
     return written;
   }
 
-  /** @throws HoldfastException when the state is too large, cannot be read, or would not come back as a call left it */
+  /** @throws HoldfastException when the state is too large, unreadable, or of a strict class and would not come back */
   public Written requireStorable(Written state) {
     if (state.json.length > MOST_BYTES) {
       throw new TooLarge("the state of " + type.getName() + " has " + state.json.length + " bytes as JSON, and the "
@@ -331,7 +349,11 @@ public final class StateModel {
       if (!check.losses().isEmpty()) {
         List<Loss> made = check.losses().stream()
             .filter(loss -> !harmless.contains(loss) && !written.excused.contains(loss)).toList();
-        if (!made.isEmpty() && !isMendedByRestore(written, copy, made)) {
+        if (!strictness.isStrict()) {
+          written.isLossy = !made.isEmpty();
+          made.stream().map(Loss::what).distinct().forEach(what ->
+              strictness.warn("A part of the state may be lost when it is next loaded: " + what));
+        } else if (!made.isEmpty() && !isMendedByRestore(written, copy, made)) {
           throw new IllegalStateException(made.get(0).what());
         }
       } else if (check.widens()) {
@@ -411,7 +433,7 @@ public final class StateModel {
         throw new IllegalStateException("its record does not have the component " + name + "; run the class that has "
             + "it, or raise @StateVersion and implement upgrade()");
       });
-      return sorted.toJava(shape, parts);
+      return sorted.toJava(shape, parts, Map.of(), strictness);
     }
     Object state = upgrade.convert(keptVersion, plain(parts));
     if (state == null) {

@@ -48,7 +48,7 @@ public final class TypeModel {
       MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(declaration, MethodHandles.lookup());
       for (Method method : methods) {
         OperationModel operation = new OperationModel(name, method, arguments, results,
-            type.findSuperType(method.getDeclaringClass()).getBindings(), lookup, isTried);
+            type.findSuperType(method.getDeclaringClass()).getBindings(), lookup, isTried, Strictness.of(declaration));
         operation.formerly().forEach(former -> byOtherName.put(former, operation));
         if (byName.putIfAbsent(operation.name(), operation) != null) {
           throw new IllegalArgumentException(declaration.getName() + " declares " + method.getName()

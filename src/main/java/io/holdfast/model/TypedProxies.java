@@ -16,8 +16,14 @@ public final class TypedProxies {
 
   /** @param calls gets each operation with its arguments; its answer is converted to what the method returns */
   public static Object of(TypeModel model, BiFunction<OperationModel, Arguments, Future<Value>> calls) {
+    return of(model, Strictness.of(model.declaration()), calls);
+  }
+
+  /** The same for a sender that has its own strictness. */
+  public static Object of(TypeModel model, Strictness sender,
+      BiFunction<OperationModel, Arguments, Future<Value>> calls) {
     return withObjects(model, (operation, arguments) ->
-        calls.apply(operation, values(model, operation, arguments)).map(operation::resultObject));
+        calls.apply(operation, values(model, operation, arguments, sender)).map(operation::resultObject));
   }
 
   /** The same without conversions. */
@@ -39,9 +45,9 @@ public final class TypedProxies {
   }
 
   /** @throws BadArguments if one has no value */
-  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments) {
+  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments, Strictness sender) {
     try {
-      return operation.arguments(arguments);
+      return operation.arguments(arguments, sender);
     } catch (IllegalArgumentException e) {
       throw new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage());
     }

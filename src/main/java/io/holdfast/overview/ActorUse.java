@@ -1,5 +1,6 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.Warnings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +22,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param kept how many failed messages and reminders they keep, also of earlier leaders; never null
  * @param stalls the operations that have run longest, if for a second or more; at most three
  * @param tasks those that they have made, sorted by name
+ * @param warnings what their class does that may lose data; at most ten sentences
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
     Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls,
-    List<TaskUse> tasks) {
+    List<TaskUse> tasks, List<String> warnings) {
   private static final int MOST_STALLS = 3;
 
   /**
@@ -45,6 +47,14 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         : stalls.stream().sorted(Comparator.comparingLong(Stall::sinceMs).reversed()).limit(MOST_STALLS).toList();
     tasks = tasks == null ? List.of() : List.copyOf(tasks.stream()
         .collect(Collectors.toMap(TaskUse::name, use -> use, TaskUse::plus, TreeMap::new)).values());
+    warnings = warnings == null ? List.of() // from a host before version 0.5
+        : warnings.stream().distinct().limit(Warnings.MOST).toList();
+  }
+
+  /** Without warnings. */
+  public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
+      long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls, List<TaskUse> tasks) {
+    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, List.of());
   }
 
   /** Without kept messages, stalls and tasks. */
@@ -66,6 +76,7 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         waiting + other.waiting, Stream.concat(delay.stream(), other.delay.stream()).max(byAge),
         failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge),
         kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList(),
-        Stream.concat(tasks.stream(), other.tasks.stream()).toList());
+        Stream.concat(tasks.stream(), other.tasks.stream()).toList(),
+        Stream.concat(warnings.stream(), other.warnings.stream()).toList());
   }
 }

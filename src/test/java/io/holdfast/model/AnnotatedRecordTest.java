@@ -239,7 +239,8 @@ class AnnotatedRecordTest {
   @Test
   void whatCannotWorkIsRefusedAtDeployment() {
     assertThatThrownBy(() -> StateModel.ofActor(Swapped.class, Swapped.class)).hasMessageContaining("swap the names");
-    assertThatThrownBy(() -> StateModel.ofActor(Range.class, Range.class)).hasMessageContaining("has a @JsonValue");
+    assertThatThrownBy(() -> StateModel.ofActor(Range.class, Range.class, Strictness.ALWAYS))
+        .hasMessageContaining("has a @JsonValue");
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

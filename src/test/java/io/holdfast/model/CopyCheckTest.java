@@ -234,7 +234,7 @@ class CopyCheckTest {
 
   /** As after a call that has set this state, where none was stored. */
   private static Written store(Record state) {
-    StateModel form = StateModel.ofActor(state.getClass(), state.getClass());
+    StateModel form = StateModel.ofActor(state.getClass(), state.getClass(), Strictness.ALWAYS);
     return form.requireStorable(form.write(() -> state, StateModel.ofActor(Any.class, Any.class)
         .write(() -> new Any("earlier"))));
   }
@@ -259,7 +259,7 @@ class CopyCheckTest {
 
   @Test
   void aConstantThatIsOnlyReadIsNoChange() {
-    StateModel form = StateModel.ofActor(OfBean.class, OfBean.class);
+    StateModel form = StateModel.ofActor(OfBean.class, OfBean.class, Strictness.ALWAYS);
     OfBean state = bean(bean -> bean.hits.set(5));
     Written read = form.write(() -> state, form.write(() -> state));
     state.bean().hits.set(6);
@@ -268,7 +268,7 @@ class CopyCheckTest {
 
   @Test
   void aSecretThatAReleasedVersionStoredHoldsUpNoChangeAndIsNotStoredAgain() {
-    StateModel form = StateModel.ofActor(Card.class, Card.class);
+    StateModel form = StateModel.ofActor(Card.class, Card.class, Strictness.ALWAYS);
     Written opened = form.write(() -> new Card("a", "123"));
     Written renamed = form.requireStorable(form.write(() -> new Card("b", "123"), opened));
     assertThat(renamed.parts()).isEqualTo(DictValue.of("name", "b"));

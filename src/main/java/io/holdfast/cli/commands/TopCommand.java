@@ -185,6 +185,7 @@ public final class TopCommand implements CliCommand {
           out.println(TextTable.plain("Longest wait of " + use.type() + ": " + delay.text())));
       use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
           + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
+      use.warnings().forEach(warning -> out.println(TextTable.plain("Warning for " + use.type() + ": " + warning)));
       if (use.kept() > 0) {
         out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
       }

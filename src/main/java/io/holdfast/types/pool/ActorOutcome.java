@@ -1,5 +1,6 @@
 package io.holdfast.types.pool;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.ObjectCall;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,13 @@ import java.util.Optional;
  *
  * @param effects empty if it has only read
  * @param lacks what the workers would need to run it; empty if it has run
+ * @param warnings as in {@link TaskAnswer}
  */
 public record ActorOutcome<V>(V result, Optional<ActorEffects> effects, List<ObjectCall> messages,
-    Optional<String> lacks) {
+    Optional<String> lacks, @AbsentIfEmpty Optional<List<String>> warnings) {
+
+  /** An outcome without warnings. */
+  public ActorOutcome(V result, Optional<ActorEffects> effects, List<ObjectCall> messages, Optional<String> lacks) {
+    this(result, effects, messages, lacks, Optional.empty());
+  }
 }

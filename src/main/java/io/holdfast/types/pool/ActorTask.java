@@ -11,6 +11,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
+import io.holdfast.model.Warnings;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.DictValue;
@@ -159,7 +160,8 @@ final class ActorTask {
       throw new Failed("ValueError", "the worker has sent " + messages.size() + " messages, but 'to_actors' has "
           + announced + " entries; correct the worker. The call had no effect");
     }
-    return new ActorOutcome<>(answer.result(), answer.effects(), messages, answer.lacks());
+    return new ActorOutcome<>(answer.result(), answer.effects(), messages, answer.lacks(),
+        answer.warnings().map(all -> all.stream().limit(Warnings.MOST).toList()));
   }
 
   static ActorOutcome<Value> lacking(String what) {

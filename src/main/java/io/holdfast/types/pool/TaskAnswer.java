@@ -1,6 +1,7 @@
 package io.holdfast.types.pool;
 
 import io.holdfast.model.AbsentIfEmpty;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,9 +15,17 @@ import java.util.Optional;
  * @param lacks what the worker would need to begin the call, such as {@code module 'staff'}. The call then waits for
  *     another worker. Hosts before version 0.3 ignore this and take the error
  * @param effects of a method of an actor; empty if it has none
+ * @param warnings what the class of that actor does that may lose data. Hosts before version 0.5 ignore them
  */
 public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
-    Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks, @AbsentIfEmpty Optional<ActorEffects> effects) {
+    Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks, @AbsentIfEmpty Optional<ActorEffects> effects,
+    @AbsentIfEmpty Optional<List<String>> warnings) {
+
+  /** An answer without warnings. */
+  public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
+      Optional<Boolean> unstarted, Optional<String> lacks, Optional<ActorEffects> effects) {
+    this(id, result, error, object, unstarted, lacks, effects, Optional.empty());
+  }
 
   /** The answer of a worker that lacks nothing. */
   public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,

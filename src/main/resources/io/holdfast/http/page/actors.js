@@ -19,7 +19,7 @@ function Tasks({ use: { name, running, waiting, retrying, failed_attempts: faile
 }
 
 function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: refused, kept,
-  last_failure: failure, tasks } }) {
+  last_failure: failure, tasks, warnings = [] } }) {
   const failed = kept || (failure ? refused : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
@@ -34,6 +34,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
       </tr>
       ${isLate && html`<${Note} label=${`Longest wait, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
+      ${warnings.map(text => html`<${Note} key=${text} label="Warning:" event=${{ text }} />`)}
       ${tasks.map(use => html`<${Tasks} key=${use.name} use=${use} />`)}
       ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">
         <a href=${failedAddress(`${type}/`)}>List, retry or discard them</a></td></tr>`}
