@@ -24,7 +24,8 @@ def actor_at(type: Any, key: Key) -> Reference:
     """The reference to an actor. It has no incarnation, because it means the name. @param type: text, or a class"""
     if is_actor_class(type):
         if not type._type:
-            raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…")' % ((type.__name__,) * 2))
+            raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…", strict=True)'
+                            % ((type.__name__,) * 2))
         type = type._type
     if not isinstance(type, str) or not type or "/" in type:
         raise TypeError("the type of an actor is text without a slash, such as 'cart', not %r" % (type,))

@@ -22,7 +22,7 @@ class Post:
         return "tea"
 
 
-class Room(Actor, type="room"):
+class Room(Actor, type="room", strict=True):
     members = []  # type: ignore[var-annotated]
     LIMITS = {"free": [1]}
     GROUPS = defaultdict(list)  # type: ignore[var-annotated]
@@ -87,7 +87,7 @@ class RoomTest(unittest.TestCase):
         mails: list[str] = []
         given = Stats()
 
-        class Hall(Actor, type="hall"):
+        class Hall(Actor, type="hall", strict=True):
             _members: list[str] = []
             guests: ClassVar[list[str]] = []
             visits: ClassVar[int] = 0
@@ -125,7 +125,7 @@ class RoomTest(unittest.TestCase):
         def traced(method: Any) -> Any:
             return functools.wraps(method)(lambda *args: method(*args))
 
-        class Porch(Actor, type="porch"):
+        class Porch(Actor, type="porch", strict=True):
             @traced
             def join(self, seen: list[int] = []) -> None:  # noqa: B006
                 seen.append(1)
@@ -172,7 +172,7 @@ class RoomTest(unittest.TestCase):
         class Mailer:
             connection: Any = None
 
-        class Desk(holdfast.Actor, type="desk"):
+        class Desk(holdfast.Actor, type="desk", strict=True):
             mailer = Mailer()
 
             def mail(self) -> None:

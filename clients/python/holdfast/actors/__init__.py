@@ -18,9 +18,11 @@ from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
 from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
 from .entries import Entries as Entries
+from .names import Yielding, keywords_of
 from .sends import by_signature, call_of
+from .state_forms import restore, state_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
-from .values import Writer, attributes, fill, from_state, register_conversion as register_conversion
+from .values import register_conversion as register_conversion
 
 A = TypeVar("A", bound="Actor")
 P = TypeVar("P", bound=Proxy)
@@ -73,6 +75,13 @@ class Effects:
 
     def __exit__(self, *error: Any) -> None:
         self._lock.release()
+
+    def __deepcopy__(self, memo: Any) -> "Effects":
+        """A method may try something out on a deep copy of its actor. What that copy sends or sets has no effect."""
+        made = copy.copy(self)
+        vars(made).update({name: copy.copy(each) for name, each in vars(self).items()
+                           if isinstance(each, (dict, list, set))}, plans=[])
+        return made
 
     def end(self) -> None:
         with self._lock:
@@ -136,9 +145,11 @@ def _has_mark(method: Any, name: str, depth: int) -> bool:
 
 
 class Actor:
-    """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", version=1)`. Its annotated
+    """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", strict=True)`. Its annotated
     attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
-    With `time_limit=30`, one that a worker has run for so many seconds fails with Timeout. With
+    With `strict=True`, which subclasses inherit, a change that would not be stored is refused. Without it, the change
+    causes a warning. `version=2` has upgrade() convert earlier states.
+    With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
     `changes_to="cart-changes"`, each change of a state is put into that queue."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
@@ -147,11 +158,19 @@ class Actor:
     _factory: ClassVar[Any] = None
     _holdfast_limit_ms: ClassVar[Optional[int]] = None
     _holdfast_changes_to: ClassVar[Optional[str]] = None
+    _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
-                          changes_to: Optional[str] = None, **others: Any) -> None:
-        super().__init_subclass__(**others)
+                          changes_to: Optional[str] = None, strict: Optional[bool] = None, **others: Any) -> None:
+        given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict}
+        theirs = keywords_of(cls.__mro__[cls.__mro__.index(Actor) + 1:], given)
+        super().__init_subclass__(**others, **theirs)
+        time_limit, changes_to, strict = (None if name in theirs else each for name, each in given.items())
+        if strict is not None:
+            if not isinstance(strict, bool):
+                raise TypeError("%s has strict=%r; use True or False" % (cls.__name__, strict))
+            cls._holdfast_strict = strict
         if changes_to is not None:
             if not is_name(changes_to):
                 raise TypeError("%s has changes_to=%r; use the name of a queue: 1 to 255 printable characters, without "
@@ -218,9 +237,8 @@ class Actor:
                 plan["dropped"] = True
             if "_holdfast_entries" in vars(self):
                 vars(self)["_holdfast_entries"].delete()
-            fill(self, {}, from_state)
-            effects.blank = {name: Writer().write(getattr(self, name), hint)
-                             for name, hint in attributes(type(self)).items()}
+            restore(self, {})
+            effects.blank = state_of(self)
 
     @overload
     def send(self, target: Type[A], key: Key) -> A: ...
@@ -301,7 +319,7 @@ class Actor:
                 effects.unmade.pop(note, None)
                 method.require_fit(args, named)
                 plan = effects.plan(self, method.result, then, or_else)
-                sent = copy.deepcopy(packed(*method.sent(args, named, as_user=True)))  # as data
+                sent = copy.deepcopy(packed(*method.as_data(args, named)))
                 if name is not None:
                     effects.cancel_task(name)
                 effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=sent,
@@ -359,6 +377,10 @@ class Actor:
             raise RuntimeError("no call of this %s runs. Do this in a method, before it returns; call the actor with "
                                "m.actor(), or in a test with holdfast.ActorKit" % type(self).__name__)
         return self._effects
+
+
+for _name in _YIELDING:
+    setattr(Actor, _name, Yielding(Actor, vars(Actor)[_name]))
 
 
 def split(args: Any) -> Tuple[Any, Dict[str, Any]]:

@@ -8,6 +8,7 @@ from typing import Any, Callable, Dict, List, Optional, Sequence, Set, Tuple
 from ..errors import Failed, error_of
 from ..values import encoded
 from .pickles import StandIn, hints_of, opened, own_error
+from .rules import rules_of
 from .values import PLAIN, Convert, converts, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
@@ -23,7 +24,10 @@ class Mismatch(Exception):
 class Method:
     """Converts by the annotations of one method, or of the function of a task."""
 
-    def __init__(self, function: Callable[..., Any], name: str, has_self: bool = True) -> None:
+    def __init__(self, function: Callable[..., Any], name: str, has_self: bool = True,
+                 has_forms_of_0_3: bool = False) -> None:
+        """@param has_forms_of_0_3: then values pass as they are, except those of a continuation, which 0.3 lacked"""
+        self.has_forms_of_0_3 = has_forms_of_0_3
         self.name, self._self = name, (None,) * has_self
         self.signature = inspect.signature(function)
         self._outermost = inspect.signature(function, follow_wrapped=False)  # a decorator may add arguments
@@ -57,13 +61,18 @@ class Method:
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
         where they can, and `received` does not depend on the names of their classes."""
-        if not self._converts:
+        if not self._converts or self.has_forms_of_0_3:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
         return self._each(args, named, functools.partial(to_call, can_be_pickled=can_be_pickled))
 
+    def as_data(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
+        """The arguments of a task or a continuation, as they are stored."""
+        return self._each(args, named, to_call) if self._converts else (args, named)
+
     def received(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments as the method takes them. @raises Mismatch: only here"""
+        is_converted = self._converts and (ARGS in named or not self.has_forms_of_0_3)
         try:
             if ARGS in named:
                 args, named = _unpacked(dict(named))
@@ -71,7 +80,7 @@ class Method:
                 self.require_fit(args, named)
                 if not named and len(args) <= len(self._by_position):
                     self._counts.add(len(args))
-            if self._converts:
+            if is_converted:
                 args, named = self._each(args, named, from_call)
         except Exception as error:
             raise Mismatch("%s cannot take these arguments: %s. It did not run; pass what its signature says"
@@ -84,14 +93,14 @@ class Method:
 
     def result_sent(self, result: Any, data_only: bool) -> Any:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
-        if type(result) in PLAIN or not data_only and not converts(self.result):
+        if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result))
 
     def result_of(self, data: Any) -> Any:
         """The call has taken effect. So a result that does not fit this version of the class stays data."""
         try:
-            return from_call(data, self.result)
+            return data if self.has_forms_of_0_3 else from_call(data, self.result)
         except Exception:
             return data
 
@@ -103,7 +112,8 @@ class Method:
 
 @functools.lru_cache(maxsize=None)
 def _method(kind: Any, name: str) -> Method:
-    return Method(kind._methods[name], "%s.%s" % (kind.__name__, name))
+    return Method(kind._methods[name], "%s.%s" % (kind.__name__, name),
+                  has_forms_of_0_3=rules_of(kind).has_forms_of_0_3)
 
 
 def method_of(kind: Any, name: str) -> Optional[Method]:

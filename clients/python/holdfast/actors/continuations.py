@@ -45,9 +45,9 @@ def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, out
             each.annotation is each.empty for each in list(method.signature.parameters.values())[1 + len(args):][:1]):
         raise TypeError("%s would get plain data in place of %s; annotate its parameter for the outcome"
                         % (method.name, _shown(outcome)))
-    sent, sent_named = copy.deepcopy(method.sent(args, named, as_user=True))  # as data
-    if takes_outcome and (named or slot == ERROR):
-        return {"op": op, "args": {**sent_named, ARGS: list(sent)}, "slot": slot}
+    sent, sent_named = copy.deepcopy(method.as_data(args, named))
+    if takes_outcome and (named or slot == ERROR) or method.has_forms_of_0_3:  # which converts only a call with ARGS
+        return {"op": op, "args": {**sent_named, ARGS: list(sent)}, "slot": slot if takes_outcome else None}
     return {"op": op, "args": packed(sent, sent_named), "slot": len(args) if takes_outcome else None}
 
 

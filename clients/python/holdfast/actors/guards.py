@@ -1,19 +1,16 @@
-"""Refuses the changes that no state would keep: of attributes without an annotation, and after the end of a call.
-Warns of those that a right program may make, too."""
+"""Finds the changes that a method makes outside the state, where nothing stores them."""
 import collections
-import contextlib
-import copyreg
 import dataclasses
-import enum
 import functools
 import inspect
 import itertools
 import threading
 import types
-from typing import Any, Dict, Iterator, List, NamedTuple, NoReturn, Optional, Set, Tuple
+from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from ..outages import tell
-from .values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, converts, is_mutable
+from .rules import rules_of
+from .values import COLLECTIONS, PLAIN, attributes, cached, converts, is_mutable
 
 MOST_WATCHED = 500  # items of one attribute that every call compares
 THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too
@@ -32,7 +29,8 @@ class _Part(NamedTuple):
     saved: Any
     owner: Any
 
-    def has_changed(self) -> bool:
+    def has_changed(self, is_strict: bool) -> bool:
+        """Only a strict class has its own factory of a defaultdict called, because that may hand out ids."""
         try:
             if self.live == self.saved:
                 return False
@@ -40,8 +38,9 @@ class _Part(NamedTuple):
                 live, saved = _without_caches(self.owner, self.live), _without_caches(self.owner, self.saved)
                 made = {name for name, each in live.items() if saved.get(name) is None and not _is_data(each)}
                 return {**live, **dict.fromkeys(made)} != {**saved, **dict.fromkeys(made)}  # such as a connection
-            if type(self.live) is collections.defaultdict and self.live.default_factory:  # reading adds entries
-                blank = self.live.default_factory()
+            if type(self.live) is collections.defaultdict and self.live.default_factory and (
+                    is_strict or self.live.default_factory in (*PLAIN, *_MUTABLE)):
+                blank = self.live.default_factory()  # reading adds such entries
                 return bool(self.saved != {key: item for key, item in list(self.live.items())
                                            if key in self.saved or item != blank})
         except Exception:  # a new item cannot be compared
@@ -79,13 +78,16 @@ def _collections_in(value: Any) -> Iterator[Tuple[Any, Any]]:
 
 
 def _parts(name: str, value: Any, most: Optional[int] = None) -> List[_Part]:
-    """Empty if the value has more items than `most`."""
+    """Empty if the value has more items than `most`, or if another thread changes it just now."""
     parts, count = [], 0
-    for each, owner in _collections_in(value):
-        count += 1 + len(each)
-        if most is not None and count > most:
-            return []
-        parts.append(_Part(name, each, each.copy(), owner))
+    try:
+        for each, owner in _collections_in(value):
+            count += 1 + len(each)
+            if most is not None and count > most:
+                return []
+            parts.append(_Part(name, each, each.copy(), owner))
+    except (RuntimeError, KeyError):
+        return []
     return parts
 
 
@@ -106,18 +108,33 @@ def _refusal(kind: Any, name: str) -> TypeError:
                      "stored, begin its name with _. The call had no effect" % (name, kind.__name__))
 
 
+def _risk(name: str, is_shared: bool) -> str:
+    fate = ("all actors of the class in one worker share the change, and a restart loses it" if is_shared
+            else "the next call does not get the change")
+    return ("a method has changed '%s', which is not part of the state, so %s. Keep it in an annotated attribute, or "
+            "begin its name with _ if it is a cache" % (name, fate))
+
+
+def _differ(one: Any, other: Any) -> bool:
+    try:
+        return bool(one != other)
+    except Exception:  # such as lists of numpy's arrays
+        return True
+
+
 class ClassWatch:
     """Watches what all actors of one class share. Nobody can tell which of several running calls has changed that, so
-    all of them fail."""
+    in a strict class all of them fail."""
 
     def __init__(self, kind: Any) -> None:
-        self._kind = kind
+        self._kind, self._rules = kind, rules_of(kind)
         self._bases = [base for base in kind.__mro__ if base is not object and "use_factory" not in vars(base)]
         self._lock = threading.Lock()
         self._running = self._changes = 0
         self._changed = ""
         self._calls: Dict[str, int] = collections.Counter()
         self.warned: Set[str] = set()  # or found to need no warning
+        self.outliving: Set[str] = set()  # attributes that every instance gets from its factory
         self.slots = [name for base in self._bases for name, each in vars(base).items()
                       if isinstance(each, types.MemberDescriptorType)]
         self._save()
@@ -126,36 +143,44 @@ class ClassWatch:
         self._calls[method] += 1
         return self._calls[method] <= THOROUGH_CALLS
 
-    def begin(self, is_thorough: bool) -> int:
+    def begin(self, is_thorough: bool) -> Optional[int]:
         """What has changed while no call ran, the program has set on purpose. @return the argument for end()"""
+        if self._changes and not is_thorough and not self._rules.is_strict:
+            return None  # the class has its warning, and may change what it shares in every call
         with self._lock:
             if not self._running and (self._has_other_members() or self._changed_parts(is_thorough)):
                 self._save()
             self._running += 1
             return self._changes
 
-    def end(self, begun: int, is_thorough: bool) -> Optional[TypeError]:
-        """Undoes the changes, so that no other actor sees them. @return why the call fails"""
+    def end(self, begun: Optional[int], is_thorough: bool) -> Optional[TypeError]:
+        """Undoes the changes of a strict class, so that no other actor sees them. @return why the call fails"""
+        if begun is None:
+            return None
         with self._lock:
             self._running -= 1
             parts, has_other_members = self._changed_parts(is_thorough), self._has_other_members()
             if parts or has_other_members:
-                for part in parts:
-                    part.undo()
-                names = [part.name for part in parts] + self._undo_members()
+                members = self._changed_members()
+                names = [part.name for part in parts] + [name for _, name, _ in members]
+                if self._rules.is_strict:
+                    _undo(parts, members)
+                else:
+                    for name in names:
+                        self._rules.warn(_risk(name, True))
                 if names:
                     self._changes, self._changed = self._changes + 1, names[0]
                 self._save()
-            return None if begun == self._changes else _refusal(self._kind, self._changed)
+            return _refusal(self._kind, self._changed) if self._rules.is_strict and begun != self._changes else None
 
     def _save(self) -> None:
-        self._members = [(base, dict(vars(base))) for base in self._bases]
+        self._members = [(base, vars(base).copy()) for base in self._bases]
         self._small: List[_Part] = []
         self._large: List[List[_Part]] = []
         for _, members in self._members:
             for name, member in members.items():
                 for label, value in _values_of(name, member) if self._is_watched(name) else ():
-                    parts = _parts(label, value)
+                    parts = [] if self._rules.has_warned(_risk(label, True)) else _parts(label, value)
                     if sum(1 + len(part.saved) for part in parts) > MOST_WATCHED:
                         self._large.append(parts)
                     else:
@@ -180,10 +205,10 @@ class ClassWatch:
             name in getattr(base, "__annotations__", ()) for base in self._bases))
 
     def _changed_parts(self, is_thorough: bool) -> List[_Part]:
-        changed = [part for part in self._small if part.has_changed()]
+        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)]
         for parts in self._large:
             if is_thorough or len(parts[0].live) != len(parts[0].saved):
-                changed += [part for part in parts if part.has_changed()]
+                changed += [part for part in parts if part.has_changed(self._rules.is_strict)]
         return changed
 
     def _has_other_members(self) -> bool:
@@ -195,17 +220,21 @@ class ClassWatch:
         except Exception:  # a new value cannot be compared
             return True
 
-    def _undo_members(self) -> List[str]:
-        names = []
-        for base, members in self._members:
-            for name, value in list(vars(base).items()):
-                if value is not members.get(name, _ABSENT) and self._is_watched(name) and _is_data(value):
-                    names.append(name)
-                    if name in members:
-                        setattr(base, name, members[name])
-                    else:
-                        delattr(base, name)
-        return names
+    def _changed_members(self) -> List[Tuple[Any, str, Any]]:
+        """Each as its class, its name and its earlier value."""
+        return [(base, name, members.get(name, _ABSENT)) for base, members in self._members
+                for name, value in vars(base).copy().items()
+                if value is not members.get(name, _ABSENT) and self._is_watched(name) and _is_data(value)]
+
+
+def _undo(parts: List[_Part], members: List[Tuple[Any, str, Any]]) -> None:
+    for part in parts:
+        part.undo()
+    for base, name, before in members:
+        if before is _ABSENT:
+            delattr(base, name)
+        else:
+            setattr(base, name, before)
 
 
 def _values_of(name: str, member: Any) -> Iterator[Any]:
@@ -244,16 +273,23 @@ class InstanceWatch:
 
     def check(self, members: Dict[str, Any]) -> None:
         """@param members: of the instance, after the call"""
+        kind, rules = self._kind, rules_of(self._kind)
         for name, value in self._others(members).items():
-            if name not in self._before:
-                raise TypeError("the attribute '%s' of %s cannot be stored: it has no annotation. Declare it in the "
-                                "class, or begin its name with _. The call had no effect" % (name, self._kind.__name__))
-            before = self._before[name]
-            if value is not before and _is_data(value) and (type(value) is not type(before) or value != before):
-                raise _refusal(self._kind, name)
+            before = self._before.get(name, _ABSENT)
+            if before is _ABSENT:
+                refusal = TypeError("the attribute '%s' of %s cannot be stored: it has no annotation. Declare it in "
+                                    "the class, or begin its name with _. The call had no effect"
+                                    % (name, kind.__name__))
+                if name not in watch_of(kind).slots:  # every release has refused this
+                    raise refusal
+                rules.doubt(refusal, _risk(name, False))
+            elif value is not before and _is_data(value) and (type(value) is not type(before)
+                                                              or _differ(value, before)):
+                rules.doubt(_refusal(kind, name), _risk(name, False))
         for part in self._parts:
-            if part.has_changed() and not _outlives_the_call(self._kind, part):
-                raise _refusal(self._kind, part.name)
+            if (part.has_changed(rules.is_strict) and not rules.has_warned(_risk(part.name, False))
+                    and not _outlives_the_call(kind, part)):
+                rules.doubt(_refusal(kind, part.name), _risk(part.name, False))
 
     def _others(self, members: Dict[str, Any]) -> Dict[str, Any]:
         state = attributes(self._kind)
@@ -261,9 +297,21 @@ class InstanceWatch:
 
 
 def _outlives_the_call(kind: Any, part: _Part) -> bool:
-    """Whether the next instance gets it, too: such as a list in which a test collects mails."""
-    given = getattr((kind._factory or kind)(), part.name, None)
-    return any(each is part.live for each, _ in _collections_in(_inside(kind, given)))
+    """Whether the next instance gets it, too: such as a list in which a test collects mails. This has to make an
+    instance. Where only a warning depends on the answer, it does so once, and a failure does not fail the call."""
+    is_strict, known = rules_of(kind).is_strict, watch_of(kind).outliving
+    if part.name in known and not is_strict:
+        return True
+    try:
+        given = getattr((kind._factory or kind)(), part.name, None)
+    except Exception:  # whatever the factory does
+        if is_strict:
+            raise
+        return False
+    outlives = any(each is part.live for each, _ in _collections_in(_inside(kind, given)))
+    if outlives:
+        known.add(part.name)
+    return outlives
 
 
 def _inside(kind: Any, value: Any) -> Any:
@@ -279,8 +327,7 @@ class CacheWatch:
         self._before = self._values(members_of(actor))
         self._parts: List[_Part] = []
         for name, value in self._before.items():
-            with contextlib.suppress(RuntimeError):  # another call changes it just now
-                self._parts += _parts(name, _inside(self._kind, value), MOST_WATCHED)
+            self._parts += _parts(name, _inside(self._kind, value), MOST_WATCHED)
 
     def _values(self, members: Dict[str, Any]) -> Dict[str, Any]:
         watch = watch_of(self._kind)
@@ -294,7 +341,7 @@ class CacheWatch:
         names = [name for name, before in self._before.items()
                  if now.get(name, before) is not before and _is_data(now[name])]
         for part in self._parts:
-            if part.name not in watch_of(self._kind).warned and part.has_changed():
+            if part.name not in watch_of(self._kind).warned and part.has_changed(is_strict=False):
                 if part.name in members and _outlives_the_call(self._kind, part):
                     watch_of(self._kind).warned.add(part.name)  # so that the factory is not asked again
                 names.append(part.name)
@@ -308,77 +355,6 @@ class CacheWatch:
 def warn_of_replaced(actor: Any, given: Dict[str, Any]) -> None:
     """Call this when the actor has got its first state. @param given: its members before that"""
     for name in attributes(type(actor)).keys() & given.keys():
-        if _is_data(given[name]) and given[name] != getattr(actor, name):
+        if _is_data(given[name]) and _differ(given[name], getattr(actor, name)):
             watch_of(type(actor)).warn(name, "__init__ sets '%s', but the state replaces that in each call. Give the "
                                        "first value as the default in the class" % name)
-
-
-def refuse_late(*_: Any, **named: Any) -> NoReturn:
-    raise RuntimeError("the call of this actor has ended, so this change would be lost. Wait for the thread or task "
-                       "before the method returns, or let it call the actor with m.actor()")
-
-
-class _Ended:
-    def __init_subclass__(cls) -> None:
-        """Keeps the hook of the other base class from running."""
-
-    def __setattr__(self, name: str, value: Any) -> None:
-        if name[:1] != "_" or name in attributes(self.__class__):
-            refuse_late()
-        super().__setattr__(name, value)
-
-    __delattr__ = refuse_late
-
-
-@cached
-def _read_only(kind: Any) -> Any:
-    """A subclass that passes for the class itself. Copies and pickles of its instances have the usual class."""
-    members: Dict[str, Any] = {"__slots__": (), "__class__": property(lambda _: kind), "__module__": kind.__module__}
-    if kind not in (list, dict, set):
-        return type(kind)(kind.__name__, (_Ended, kind), dict(members, __qualname__=kind.__qualname__, __reduce_ex__=(
-            lambda self, _: (copyreg.__newobj__, (kind,), (None, _own(self))))))  # type: ignore[attr-defined]
-    changing = ("append extend insert remove pop clear sort reverse popitem setdefault update add discard "
-                "difference_update intersection_update symmetric_difference_update __setitem__ __delitem__ __iadd__ "
-                "__imul__ __ior__ __iand__ __isub__ __ixor__").split()
-    members.update({name: refuse_late for name in changing if hasattr(kind, name)})
-    return type(kind.__name__, (kind,), dict(members, __reduce_ex__=lambda self, _: (kind, (kind(self),))))
-
-
-def _own(value: Any) -> Dict[str, Any]:
-    """The attributes of a dataclass, which may have slots."""
-    names = {*getattr(value, "__dict__", ()), *getattr(value, "__dataclass_fields__", ())}
-    return {name: getattr(value, name) for name in names
-            if hasattr(value, name) and getattr(value, name) is not getattr(value.__class__, name, _ABSENT)
-            or name in getattr(value, "__dict__", ())}
-
-
-def freeze(actor: Any) -> None:
-    """A thread or task that still has the instance may read its state, but no longer change it."""
-    seen: Dict[int, Tuple[Any, Any]] = {}  # each with its original, whose id must not be used again
-
-    def frozen(value: Any, depth: int) -> Any:
-        if type(value) in PLAIN or depth > DEEPEST:
-            return value
-        if id(value) not in seen:
-            seen[id(value)] = value, value  # if it contains itself, the call fails anyway
-            seen[id(value)] = value, copied(value, depth)
-        return seen[id(value)][1]
-
-    def copied(value: Any, depth: int) -> Any:
-        kind = type(value)
-        if kind is dict:
-            return _read_only(dict)({key: frozen(item, depth + 1) for key, item in list(value.items())})
-        if kind in COLLECTIONS:
-            items = list(value) if kind in (set, frozenset) else [frozen(item, depth + 1) for item in list(value)]
-            return (_read_only(kind) if is_mutable(value) else kind)(items)
-        if not dataclasses.is_dataclass(kind) or isinstance(value, (enum.Enum, dict, list, set)):
-            return value
-        made = object.__new__(_read_only(kind) if is_mutable(value) else kind)
-        for name, item in _own(value).items():
-            object.__setattr__(made, name, frozen(item, depth + 1))
-        return made
-
-    kind = type(actor)
-    object.__setattr__(actor, "__class__", _read_only(kind))
-    for name in attributes(kind):
-        object.__setattr__(actor, name, frozen(getattr(actor, name, None), 0))

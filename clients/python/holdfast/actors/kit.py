@@ -1,5 +1,6 @@
 """Tests actors without a host."""
 import copy
+import functools
 import json
 from collections import Counter, defaultdict, deque
 from dataclasses import is_dataclass, replace
@@ -25,6 +26,7 @@ from .entry_drafts import EntryEffects
 from .kit_entries import HEAVIEST_CHANGE, KitEntries, weight
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
+from .rules import rules_of
 from .states import changed
 from .tasks import Task
 from .values import COLLECTIONS, PLAIN
@@ -83,7 +85,7 @@ class ActorKit(Generic[A]):
 
     def other(self, kind: Type[B], key: Key) -> B:
         """Calls another actor of the kit."""
-        return cast(B, Recorder(kind, key, self._call))
+        return cast(B, Recorder(kind, key, functools.partial(self._call, kind)))
 
     @property
     def state(self) -> A:
@@ -124,6 +126,11 @@ class ActorKit(Generic[A]):
             self._commit(self._name, effects, outcome.messages)
             self._deliver()
         return self
+
+    def warnings(self) -> List[str]:
+        """What `strict=True` would have refused in the classes of this kit. Each class collects its warnings for as
+        long as the process runs, also in other kits."""
+        return [each for kind in self._classes.values() for each in rules_of(kind).warnings()]
 
     def is_deleted(self) -> bool:
         """Whether the actor under test has neither a stored state nor a reminder."""
@@ -240,8 +247,8 @@ class ActorKit(Generic[A]):
             own[name] = dict(due, letter=letter, failures=failures + 1, next_ms=next_ms)
         return True
 
-    def _call(self, call: Message, method: Optional[Method]) -> Any:
-        result = self._run(_checked(call, method))
+    def _call(self, kind: Type[Actor], call: Message, method: Optional[Method]) -> Any:
+        result = self._run(_checked(kind, call, method))
         self._deliver()
         return result if method is None else method.result_of(result)
 
@@ -395,8 +402,8 @@ class ActorKit(Generic[A]):
         self._running.append(name)
         began = monotonic()
         try:
-            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish, True,
-                                      self._entries[name].page)
+            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask,
+                                      functools.partial(_checked, kind), _finish, True, self._entries[name].page)
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None
@@ -407,8 +414,8 @@ class ActorKit(Generic[A]):
         if kind._holdfast_limit_ms and (monotonic() - began) * 1000 > kind._holdfast_limit_ms:
             raise Timeout("%s.%s took longer than %d ms, the time limit of its class, and had no effect; make it "
                           "faster, or raise the limit" % (name, call.op, kind._holdfast_limit_ms))
-        encoded((outcome.result,))
-        result = copy.deepcopy(outcome.result)
+        travels = _travels(kind, outcome.result, "the result of %s()" % call.op)
+        result = copy.deepcopy(outcome.result) if travels else outcome.result
         if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
             raise refusal
         if outcome.effects is not None:
@@ -531,10 +538,21 @@ def _refusal_of(result: Any, letter: Letter, what_happened: str) -> Optional[Exc
         "return its key" % (*letter.message[:2], what_happened, MOST_RESULT_BYTES))
 
 
-def _checked(call: Message, method: Optional[Method]) -> Message:
-    """Fails as a worker does if the call cannot travel. It stays as it was written, for the test to look at."""
-    encoded((actor_turns.as_sent(call, method).args,))
+def _checked(kind: Type[Actor], call: Message, method: Optional[Method]) -> Message:
+    """The call stays as it was written, for the test to look at."""
+    _travels(kind, actor_turns.as_sent(call, method).args, "an argument of %s()" % call.op)
     return call
+
+
+def _travels(kind: Type[Actor], value: Any, what: str) -> bool:
+    """A test may pass a mock in place of a value that can travel, so only a strict class fails as a worker does."""
+    try:
+        encoded((value,))
+        return True
+    except Exception as refusal:  # whatever a class does
+        rules_of(kind).doubt(refusal, "%s cannot be pickled, so this call would fail on a host. Use plain data, or a "
+                             "class from the top level of a module" % what)
+        return False
 
 
 def _reply(error: Exception) -> Dict[str, Any]:

@@ -177,6 +177,8 @@ class WithAttributes:
         self._error = error
         own = {name: getattr(error, name) for name in ("args", "errno", "strerror", "filename")
                if isinstance(error, OSError) and getattr(error, name) is not None}
+        own.update({name: getattr(error, name) for base in type(error).__mro__ if "__slots__" in vars(base)
+                    for name, each in vars(base).items() if inspect.ismemberdescriptor(each) and hasattr(error, name)})
         self._state = {name: value for name, value in {**own, **vars(error)}.items() if _travels(value, dumps)}
 
     @property  # type: ignore[misc]

@@ -1,8 +1,6 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
 import inspect
-import marshal
 import threading
-import weakref
 from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type
 
 from ..actor_names import actor_at, class_at
@@ -13,10 +11,13 @@ from .context import entered
 from .entries import declared
 from .entry_drafts import EntryEffects
 from .entry_pages import Fetch
-from .guards import CacheWatch, InstanceWatch, freeze, members_of, warn_of_replaced, watch_of
+from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
+from .late import Remains
 from .outlines import outline, require_fit
+from .rules import rules_of
+from .state_forms import exact, restore, state_of as state_of, written
 from .tasks import Task
-from .values import Writer, attributes, cached, fill, from_state
+from .values import cached
 
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
 MEND = "$mend"  # the one by which it has a mended state checked
@@ -95,7 +96,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     entries = give_entries(actor, stored, fetch, "%s() is marked reads; remove the mark" % name
                            if only_reads(kind._methods.get(name)) else None)
     if method is not None:
-        args, named = method.received(args, named)
+        args, named = rules_of(kind).apply(method.received, args, named)
     shared = watch_of(kind)
     is_thorough = shared.is_thorough(name) or is_test
     own = InstanceWatch(actor, is_thorough)
@@ -115,15 +116,15 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         if entries is not None:
             entries.end(False)
         refusal = shared.end(begun, is_thorough)
-        members, values, instance = members_of(actor), _values(actor), weakref.ref(actor)
+        actor._effects = None  # a method may return its instance, which is then pickled
+        remains = Remains(actor)
         del actor
-        if (held := instance()) is not None:
-            freeze(held)
+        remains.settle()
     if refusal is not None:
         raise refusal
-    own.check(members)
+    own.check(remains.members)
     if caches is not None:
-        caches.check(members)
+        caches.check(remains.members)
     if effects.unset:
         shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
                     "it as self.remind(name, when).method()" % (name, min(effects.unset)))
@@ -133,9 +134,11 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
-    state = _changed(kind, values, effects.blank if effects.deleted else before)
+    after = written(kind, remains.values)
+    remains.follow(after)
+    state = _changed(kind, after, effects.blank if effects.deleted else before)
     if changes and state is None and (effects.deleted or turn["version"] != kind._version):
-        state = _state(kind, values)  # which says for the entries, too, which class is too old
+        state = after  # which says for the entries, too, which class is too old
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     planned = {"plans": effects.plans, "cancelled_tasks": effects.cancelled_tasks} if (
         effects.plans or effects.cancelled_tasks) else {}
@@ -196,57 +199,33 @@ def load(actor: Actor, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
     try:
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)
-        fill(actor, actor.upgrade(version, state) if 0 < version < actor._version else state, from_state)
+        restore(actor, actor.upgrade(version, state) if 0 < version < actor._version else state)
         return state_of(actor)
     except Exception as error:  # whatever upgrade() does
         raise Unfit("a class of %s that can take its state of version %d (%s: %s)"
                     % (actor._type, version, type(error).__name__, error)) from error
 
 
-def state_of(actor: Actor) -> Dict[str, Any]:
-    return _state(type(actor), _values(actor))
-
-
 def _initial(kind: Type[Actor]) -> Dict[str, Any]:
-    return _state(kind, _values(fill(object.__new__(kind), {}, from_state)))
+    blank = object.__new__(kind)
+    restore(blank, {})
+    return state_of(blank)
 
 
 @cached
 def _made_anew(kind: Type[Actor]) -> Set[str]:
     """The attributes whose default differs each time, such as that of field(default_factory=uuid4)."""
     one, other = _initial(kind), _initial(kind)
-    return {name for name in one if _exact(one[name]) != _exact(other[name])}
+    return {name for name in one if exact(one[name]) != exact(other[name])}
 
 
-def _values(actor: Actor) -> Dict[str, Any]:
-    return {name: getattr(actor, name, None) for name in attributes(type(actor))}
-
-
-def _state(kind: Type[Actor], values: Dict[str, Any]) -> Dict[str, Any]:
-    """A copy, as data. @raises TypeError: names the attribute that cannot be stored"""
-    state, writer = {}, Writer()
-    for name, hint in attributes(kind).items():
-        try:
-            state[name] = writer.write(values[name], hint)
-        except TypeError as error:
-            raise TypeError("the attribute '%s' of %s cannot be stored: %s. The call had no effect"
-                            % (name, kind.__name__, error)) from None
-    return state
-
-
-def _changed(kind: Type[Actor], values: Dict[str, Any], before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
-    state = _state(kind, values)
-    exact = _exact(state)
-    if len(exact) > _MOST_BYTES:
-        largest = max(state, key=lambda name: len(_exact(state[name])))
+def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
+    compared = exact(state)
+    if len(compared) > _MOST_BYTES:
+        largest = max(state, key=lambda name: len(exact(state[name])))
         raise TooLarge("the state of %s has more than 1 MiB, the limit, most of it in the attribute '%s'; keep less in "
                        "one actor. The call had no effect" % (kind.__name__, largest))
-    return None if exact == _exact(before) else state
-
-
-def _exact(data: Any) -> bytes:
-    """To compare states: 1 and True are equal, but different states. This format ignores the identity of objects."""
-    return marshal.dumps(data, 2)
+    return None if compared == exact(before) else state
 
 
 def _summary(thing: Any) -> str:

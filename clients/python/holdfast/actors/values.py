@@ -19,6 +19,7 @@ from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, lost,
 from .forms import registered, registered_form
 from .models import model_form
 from .pickles import StandIn
+from .rules import doubt
 
 T = TypeVar("T")
 DEEPEST = 30
@@ -66,9 +67,9 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
     if hint is datetime.timedelta:
         return Form(hint, lambda span, _: span // _MICROSECOND, lambda count, _: count * _MICROSECOND, True)
     if isinstance(hint, enum.EnumMeta):
-        return Form(hint, _value_of, lambda data, _: _member(hint, data))
+        return Form(hint, value_of, lambda data, _: _member(hint, data))
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
-        return Form(hint, _fields_of, lambda data, read: fill(object.__new__(hint), data, read))
+        return Form(hint, fields_of, lambda data, read: fill(object.__new__(hint), data, read))
     if not isinstance(hint, type):
         return None
     return model_form(hint) or library_form(hint, inner, lambda: all(map(is_shared, inner)))
@@ -211,7 +212,7 @@ class Writer:
             data = form.write(value, self.write)
         finally:
             self._depth -= 1
-        if data is None:
+        if data is None and form.write is not value_of:
             raise TypeError("its %s would come back as None; convert it to other data" % form.kind.__name__)
         return data
 
@@ -427,7 +428,7 @@ def fill(target: Any, data: Dict[str, Any], read: Convert) -> Any:
     """Sets the attributes of an actor or a dataclass. Those that the data lacks get their defaults."""
     kind = target.__class__
     hints = attributes(kind)
-    if not isinstance(data, dict):
+    if not isinstance(data, (dict, collections.abc.Mapping)):  # upgrade() may return any mapping
         raise TypeError("a %s is made of a dict, not of a %s" % (kind.__name__, type(data).__name__))
     for name in data:
         if name not in hints:
@@ -464,7 +465,12 @@ def _completed(made: Any) -> Any:
     kind, names = type(made), [field.name for field in dataclasses.fields(made)]
     for name in [name for name in names if name not in own and not hasattr(getattr(kind, name, None), "__set__")]:
         if any(other not in names and not other.startswith("_") for other in own):  # it may have been renamed
-            raise TypeError("it has other fields than %s has now, and no '%s'" % (kind.__name__, name))
+            refusal = TypeError("it has other fields than %s has now, and no '%s'" % (kind.__name__, name))
+            if kind.__dataclass_fields__[name].init:
+                raise refusal
+            doubt(refusal, "an argument of the class %s lacks the field '%s' and has an attribute that is not a field. "
+                  "If the field was renamed, its value is lost. Declare all attributes as fields"
+                  % (kind.__name__, name))
         if kind.__dataclass_fields__[name].init:
             own[name] = _default(kind, name)
     try:
@@ -477,13 +483,15 @@ def _completed(made: Any) -> Any:
     return made
 
 
-def _fields_of(value: Any, write: Convert) -> Dict[str, Any]:
+def fields_of(value: Any, write: Convert) -> Dict[str, Any]:
     kind = value.__class__
     hints = attributes(kind)
     for name in getattr(value, "__dict__", ()):
         if name not in hints and not _is_cache(kind, name):
-            raise TypeError("its %s has the attribute '%s', which is no field and would be lost; declare it as a field"
-                            % (kind.__name__, name))
+            doubt(TypeError("its %s has the attribute '%s', which is no field and would be lost; declare it as a field"
+                            % (kind.__name__, name)),
+                  "the attribute '%s' of a %s in the state is not a field, so it is not stored, and the next call does "
+                  "not get it. Declare it as a field, or make it a property" % (name, kind.__name__))
     if isinstance(value, (dict, list, set)):
         raise TypeError("its %s would lose its items; keep them in a field" % kind.__name__)
     return {name: write(getattr(value, name), hint) for name, hint in hints.items()}
@@ -496,9 +504,11 @@ def _is_cache(kind: Any, name: str) -> bool:
         name == "__orig_class__")
 
 
-def _value_of(member: enum.Enum, _: Convert) -> Any:
+def value_of(member: enum.Enum, _: Convert) -> Any:
     if member.value is None:
-        raise TypeError("%s would come back as None; give it another value" % member)
+        doubt(TypeError("%s would come back as None; give it another value" % member),
+              "a member of %s has the value None, so the next call gets None in its place. Give it another value"
+              % type(member).__name__)
     return Writer().write(member.value, Any)
 
 

@@ -5,6 +5,7 @@ import functools
 import os
 import secrets
 import threading
+import time
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing.managers import RemoteError
@@ -20,6 +21,7 @@ from . import Actor, Effects, Message
 from . import turns as actor_turns
 from .calls import Mismatch
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
+from .rules import rules_of
 from .sends import by_type
 from .task_runner import TaskRunner
 
@@ -29,6 +31,7 @@ MOST_ASKING = 2_000  # each has a thread and a connection
 MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
+WARNINGS_S = 10.0  # how often a worker repeats its warnings, because a host keeps them only in memory
 TASK_GRACE_S = 5.0  # for so long, a worker that ends waits for its tasks
 
 
@@ -39,6 +42,15 @@ class _Stay:
         self.id = secrets.token_hex(16)
         self.over = threading.Event()
         self.threads = self.busy = self.asking = 0
+        self._told: Dict[Any, Tuple[int, float]] = {}  # by class: how many warnings the host has got, and when
+
+    def warnings_due(self, kind: Type[Actor]) -> List[str]:
+        warnings = rules_of(kind).warnings()
+        count, when = self._told.get(kind, (0, 0.0))
+        if not warnings or len(warnings) == count and time.monotonic() - when < WARNINGS_S:
+            return []
+        self._told[kind] = len(warnings), time.monotonic()
+        return warnings
 
 
 class ActorWorker:
@@ -257,6 +269,8 @@ class ActorWorker:
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
                 call("actor_sends", [message._asdict() for message in self._for_their_types(outcome, call)])
+            if warnings := stay.warnings_due(self._classes[turn["type"]]):
+                answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
             answer = {"lacks": str(unfit)}
         except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
