@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.object.CallbackOrder;
 import io.holdfast.object.Loop;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
@@ -28,6 +29,7 @@ final class ActorDeployment {
 
     private OnLoop(EventLoop loop) {
       context = deployment.toBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop(loop)
+          .withWorkerPool(CallbackOrder.startingAfterCaller(deployment.workerPool()))
           .withCloseFuture(resources).build();
       context.config(); // it is copied at the first use, when the deployment may be gone
     }

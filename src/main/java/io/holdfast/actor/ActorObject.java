@@ -139,8 +139,8 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
         if (!actor.declaredEntries().isEmpty()) {
           effects.mayUse(new EntryEffects(home, operationContext(), home.code().state().version(), operation.reads()));
         }
-        outcome = Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
-            () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future");
+        outcome = afterCallbacks(Objects.requireNonNull((Future<?>) operation.run(actor, arguments),
+            () -> home.code() + "." + operation.method().getName() + " has returned null; return a Future"));
         outcome = effects.entries() == null ? outcome : outcome.compose(effects::settle);
       }
     } catch (Throwable failure) {

@@ -5,7 +5,9 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.WorkerPool;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -34,7 +36,10 @@ public final class ObjectDeployment {
   }
 
   private ContextInternal like(ContextInternal deployment, ThreadingModel model) {
-    ContextInternal own = deployment.toBuilder().withThreadingModel(model).withCloseFuture(resources).build();
+    WorkerPool workers = deployment.workerPool();
+    ContextBuilder builder = deployment.toBuilder().withThreadingModel(model).withCloseFuture(resources);
+    ContextInternal own = (model == ThreadingModel.EVENT_LOOP
+        ? builder.withWorkerPool(CallbackOrder.startingAfterCaller(workers)) : builder).build();
     own.config(); // it is copied at the first use, when the deployment may be gone
     return own;
   }

@@ -138,6 +138,9 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
   public Future<Void> begin(Vertx vertx) {
     ContextBuilder builder = ((VertxInternal) vertx).contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
         .withCloseFuture(resources);
+    if (runtime.isOfPlainClass()) {
+      builder.withWorkerPool(CallbackOrder.startingAfterCaller(((VertxInternal) vertx).workerPool()));
+    }
     context = deployment != null ? deployment.turns : (place == null ? builder : builder.withEventLoop(place)).build();
     code = deployment != null && runtime.isOfPlainClass() ? deployment.methods : context;
     if (context.inThread()) {
@@ -396,7 +399,7 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     ContextInternal current = ContextInternal.current(); // of the operation, if one runs
     ContextInternal there = current != null && current.unwrap() == code ? current : code;
     if (code == context) {
-      return there.executeBlocking(blocking, true);
+      return CallbackOrder.startAtOnce(() -> there.executeBlocking(blocking, true));
     }
     return Future.future(result -> there.runOnContext(onWorker -> { // so it never runs beside its own callbacks
       try {

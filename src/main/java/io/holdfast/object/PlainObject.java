@@ -35,7 +35,8 @@ abstract class PlainObject<F> extends UserObject<F> {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     if (!onWorker) {
-      return operation.run(instance, arguments);
+      Object result = operation.run(instance, arguments);
+      return result instanceof Future<?> later ? afterCallbacks(later) : result;
     }
     Callable<Object> step = step(operation, arguments);
     OperationContext context = operationContext();
@@ -46,8 +47,8 @@ abstract class PlainObject<F> extends UserObject<F> {
       } finally {
         leave.run();
       }
-    }).compose(result ->
-        result instanceof Future<?> later ? ranLater(operation, later) : Future.succeededFuture(result));
+    }).compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
+        : Future.succeededFuture(result));
   }
 
   @Override

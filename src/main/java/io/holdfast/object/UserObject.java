@@ -8,6 +8,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Who;
+import io.vertx.core.Future;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -83,6 +84,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
   /** Of the latest operation. */
   protected final OperationContext operationContext() {
     return context;
+  }
+
+  /** Pass each Future that the user's code returns through this, before the state is read. */
+  protected final <T> Future<T> afterCallbacks(Future<T> returned) {
+    return CallbackOrder.afterCallbacks(returned, turn().live().host::run);
   }
 
   /** Lets this thread run the user's code as another operation. @return ends that */
