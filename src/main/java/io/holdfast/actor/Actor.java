@@ -109,7 +109,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
   /** The state, with the changes that the running operation has made so far. */
   @SuppressWarnings("unchecked") // it is of the record that the class declares
   protected final S state() {
-    return (S) effects().state();
+    return (S) object().effectsToRead(this).state();
   }
 
   /** Replaces the state. It is stored when the operation has succeeded. */
@@ -155,7 +155,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
   protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
     Effects effects = effects();
     String target = object().nameOf(type, key);
-    Recorder.calls(type, target, object().strictness(), message).forEach(call -> effects.send(call, true));
+    effects.recording().once(() -> Recorder.calls(type, target, object().strictness(), message))
+        .forEach(call -> effects.send(call, true));
   }
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
@@ -178,8 +179,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
     Effects effects = effects();
     String target = object().nameOf(type, key);
     Object[] returned = new Object[1];
-    Recorder.Recorded made = Recorder.one(Recorder.model(type), "a request",
-        proxy -> returned[0] = call.apply(type.cast(proxy)));
+    Recorder.Recorded made = effects.recording().once(() -> Recorder.one(Recorder.model(type), "a request",
+        proxy -> returned[0] = call.apply(type.cast(proxy))));
     if (returned[0] != made.returned()) {
       throw new HoldfastException.BadArguments("the function of a request to '" + target + "' must return the Future "
           + "of its call as it is; use the result in the operation that you give to then()");
@@ -210,8 +211,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final <T> PlannedTask task(Class<T> type, Consumer<? super T> call, Void... none) {
     Effects effects = effects();
-    Recorder.Recorded made = Recorder.one(Recorder.modelOfTasks(type), "a task",
-        proxy -> call.accept(type.cast(proxy)));
+    Recorder.Recorded made = effects.recording().once(() -> Recorder.one(Recorder.modelOfTasks(type), "a task",
+        proxy -> call.accept(type.cast(proxy))));
     return new PlannedTask(planned(effects.task(made.to(made.type().name(), Strictness.ALWAYS), TaskTerms.DEFAULT),
         OperationModel.resultType(made.operation().method())), effects);
   }
@@ -260,7 +261,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** As {@link #remind(String, Duration, Consumer)}, at a time. */
   protected final <T> void remind(String name, Instant time, Consumer<T> call) {
-    effects().remind(name, time.toEpochMilli(), 0, object().ownCall(call));
+    effects().remind(name, time.toEpochMilli(), 0, ownCall(call));
   }
 
   /**
@@ -270,12 +271,17 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param period 100 ms or more
    */
   protected final <T> void remindEvery(String name, Duration period, Consumer<T> call) {
-    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), object().ownCall(call));
+    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), ownCall(call));
+  }
+
+  private ObjectCall ownCall(Consumer<?> call) {
+    return effects().recording().once(() -> object().ownCall(call));
   }
 
   /** When the reminder of this name comes next; empty if there is none. */
   protected final Optional<Instant> reminder(String name) {
-    return Optional.ofNullable(effects().reminder(name)).map(set -> Instant.ofEpochMilli(set.atMs()));
+    return Optional.ofNullable(object().effectsToRead(this).reminder(name))
+        .map(set -> Instant.ofEpochMilli(set.atMs()));
   }
 
   /** Removes the reminder of this name, if there is one. */

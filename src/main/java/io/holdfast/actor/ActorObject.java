@@ -619,11 +619,18 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   // ---------------------------------------------------------------- what the user's class uses
 
   /** @throws IllegalStateException unless an operation runs in this instance */
-  Effects effects(Actor<?> instance) {
+  Effects effectsToRead(Actor<?> instance) {
     Effects now = effects;
     if (now == null || !instances.isCurrent(instance)) {
       throw home.late();
     }
+    return now;
+  }
+
+  /** The same for code that is about to change, send or ask something. */
+  Effects effects(Actor<?> instance) {
+    Effects now = effectsToRead(instance);
+    now.recording().noteEffect();
     return now;
   }
 

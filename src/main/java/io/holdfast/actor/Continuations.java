@@ -60,13 +60,14 @@ final class Continuations {
   }
 
   /** One that does not take the outcome. @param own the type of the actor */
-  static Continuation of(TypeModel own, Consumer<?> function) {
-    Recorded call = record(own, (actor, nothing) -> Continuations.<Consumer<Object>>cast(function).accept(actor), null);
+  static Continuation of(Recording recording, TypeModel own, Consumer<?> function) {
+    Recorded call = recording.once(() ->
+        record(own, (actor, nothing) -> Continuations.<Consumer<Object>>cast(function).accept(actor), null));
     return new Continuation(call.operation().name(), others(call, -1), Value.none());
   }
 
   /** @throws BadArguments unless the function passes the outcome to a parameter that can take it */
-  static Continuation of(TypeModel own, Type outcome, BiConsumer<?, ?> function) {
+  static Continuation of(Recording recording, TypeModel own, Type outcome, BiConsumer<?, ?> function) {
     AtomicReference<Known> cache = KNOWN.get(function.getClass());
     Known known = cache == null ? null : cache.get();
     if (known != null && known.own == own && known.outcome.equals(outcome)) {
@@ -77,7 +78,7 @@ final class Continuations {
         : STAND_INS.getOrDefault(type.getRawClass(), Collections.singletonList(null));
     List<Recorded> calls;
     try {
-      calls = standIns.stream().map(standIn -> record(own, cast(function), standIn)).toList();
+      calls = recording.forEach(standIns, standIn -> record(own, cast(function), standIn));
     } catch (NullPointerException usedIt) {
       throw notPassed(type);
     }

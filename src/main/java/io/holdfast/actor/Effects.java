@@ -18,6 +18,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.Strictness;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,6 +49,7 @@ final class Effects {
   private final ActorData data;
   private final StateModel form; // null if the code is in a worker, which converts and compares states itself
   private final Supplier<Object> initial;
+  private final Recording recording;
   private Object state;
   private Written before; // the state that needs no fact
   private Written after; // null until the facts are made
@@ -63,6 +65,7 @@ final class Effects {
     this.data = data;
     this.form = form;
     this.initial = initial;
+    recording = new Recording(form == null ? Strictness.ALWAYS : form.strictness());
     state = loaded == null ? null : loaded.state();
     before = loaded;
   }
@@ -93,7 +96,12 @@ final class Effects {
     return entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
   }
 
+  Recording recording() {
+    return recording;
+  }
+
   Object state() {
+    recording.noteRead(state);
     return state;
   }
 
@@ -243,6 +251,7 @@ final class Effects {
    * @throws HoldfastException if the state cannot be stored, or there would be too many reminders
    */
   List<ActorFact> facts(int protocol) {
+    recording.requireNoRefusal();
     List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
       facts.add(new Deleted());
