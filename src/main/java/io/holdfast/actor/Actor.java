@@ -61,6 +61,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * Future} of {@code vertx.executeBlocking(code, false)}. {@link ActorKit} says what it is in a test.
    */
   protected Vertx vertx = ActorClass.vertxForConstructor(); // a field: a subclass may hide it, whatever it declares
+  // Add no protected or public member: in a nested subclass, it would hide the members of the classes around it.
   private ActorObject object; // null until the host has made the instance
   private Map<String, EntryForm> entryForms = Map.of();
 
@@ -222,7 +223,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * continuation runs. An attempt that runs is interrupted, but may still take effect.
    */
   protected final void cancelTask(String name, Void... none) {
-    effects().cancelTask(name);
+    object().cancelTask(this, name);
   }
 
   private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {

@@ -47,9 +47,10 @@ final class ActorClass {
 
   private final ObjectType type;
   private volatile boolean madeHandler; // a factory may make a subclass
-  private final StateModel state; // this and the next two: null if the code is in workers
+  private final StateModel state; // this and the next three: null if the code is in workers
   private final Supplier<? extends Actor<?>> factory;
   private final ActorDeployment deployment;
+  private final HiddenMembers hidden;
   private final ActorRules rules;
   private final Warnings warnings = new Warnings();
 
@@ -74,6 +75,7 @@ final class ActorClass {
     type = ActorObject.STORED.withModel(model);
     state = StateModel.ofActor(implementation, recordOf(implementation),
         Strictness.of(implementation, declaration, warnings));
+    hidden = new HiddenMembers(implementation);
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
       throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
@@ -100,6 +102,7 @@ final class ActorClass {
     state = null;
     factory = null;
     deployment = null;
+    hidden = null;
   }
 
   /** Clients could call an operation that has the mark only in the class. */
@@ -165,6 +168,10 @@ final class ActorClass {
     return state;
   }
 
+  HiddenMembers hidden() {
+    return hidden;
+  }
+
   Warnings warnings() {
     return warnings;
   }
@@ -201,6 +208,7 @@ final class ActorClass {
 
   /** Throws what the factory throws. */
   Actor<?> newInstance() {
+    hidden.warnings().forEach(warnings::add); // not earlier, because a class is also read only to be checked
     Actor<?> made;
     FOR_CONSTRUCTOR.set(deployment.vertx());
     try {

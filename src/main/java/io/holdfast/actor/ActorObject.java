@@ -643,6 +643,13 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     return entries;
   }
 
+  void cancelTask(Actor<?> instance, String name) {
+    effects(instance).cancelTask(name);
+    if (data.outcomes().named(name) == null) {
+      home.code().hidden().requireCancelIsMeant();
+    }
+  }
+
   String key() {
     return home.key();
   }
