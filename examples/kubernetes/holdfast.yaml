@@ -113,7 +113,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.4.0
+          image: holdfast:0.5.0
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json

@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <!-- these two keep the objects on disk -->
     <dependency>

@@ -70,11 +70,11 @@ class ReleasedClusterIT {
 
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
-    open("2fe021ff");
+    open("49d6d624");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"970a4f76", "6277ddce"})
+  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
     open(version);
   }
@@ -114,6 +114,15 @@ class ReleasedClusterIT {
         assertThat(await(await(SharedObjects.connect(members.get(0)), "a client").host().partitions(), "partitions"))
             .hasSize(3).allMatch(partition -> partition.objects() > 0);
       }
+      if (released.findResource("Clerk.class") != null) {
+        Object printer = released.loadClass("Clerk$JammedPrinter").getConstructor().newInstance();
+        for (Vertx member : members) {
+          await(member.deployVerticle(withTasks(actors(released.loadClass("Clerk")),
+              released.loadClass("Clerk$Printer"), printer)), "the clerks");
+        }
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
+            directory.resolve("authkey"))).last().isEqualTo("all work is done");
+      }
       Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
       run.setAccessible(true);
       run.invoke(null, join(options));
@@ -121,6 +130,10 @@ class ReleasedClusterIT {
           () -> hosts.stream().anyMatch(each -> each.result().has("nodes"))), "the example");
       assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
     }
+  }
+
+  private static <T> Actors withTasks(Actors actors, Class<T> tasks, Object code) {
+    return actors.withTasks(tasks, tasks.cast(code));
   }
 
   @SuppressWarnings("unchecked") // the deployment checks it

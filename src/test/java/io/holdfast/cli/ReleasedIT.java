@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,21 +47,39 @@ class ReleasedIT {
   @LongTest
   @Test
   void whatWorkedWithTheLatestReleaseWorks() throws Exception {
-    works("2fe021ff");
+    works("49d6d624");
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce"})
+  @ValueSource(strings = "49d6d624")
+  void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
+    PythonPackage pydantic = PythonPackage.install("pydantic");
+    unpack(version);
+    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--http", "off", "--python", "off",
+        "--bridge", "127.0.0.1:0")) {
+      String path = Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder();
+      assertThat(PythonScript.run(pydantic.python(), Map.of("PYTHONPATH", path), RELEASED.resolve("models.py"), "check",
+          host.awaitBridge(), directory.resolve("data/authkey"))).last().isEqualTo("all models are there");
+    }
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
     works(version);
+  }
+
+  private void unpack(String version) throws Exception {
+    List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
+    assertThat(HoldfastProcess.startCommand(directory, Map.of(), unpack).ended().code()).isZero();
   }
 
   private void works(String version) throws Exception {
     PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
     Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
-    List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
-    assertThat(HoldfastProcess.startCommand(directory, Map.of(), unpack).ended().code()).isZero();
+    unpack(version);
     Path programs = RELEASED.resolve(version).resolve("programs.jar");
     if (Files.exists(programs)) {
       Files.copy(programs, directory.resolve("programs.jar"));
@@ -77,6 +97,10 @@ class ReleasedIT {
           directory.resolve("data/authkey"))).last().asString().endsWith("values are there");
       if (commands.get(0).contains("Postman")) {
         assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
+            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
+      }
+      if (commands.get(0).contains("Clerk")) {
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
             directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
       }
       for (String command : commands.subList(1, commands.size())) {

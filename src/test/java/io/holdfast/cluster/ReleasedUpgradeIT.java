@@ -78,12 +78,25 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    Path jar = RELEASED.resolve("2fe021ff/host.jar");
-    startCluster(jar, "--partitions", "3", "--config", RELEASED.resolve("small.json").toString(), "--classpath",
-        jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+    replaceWithActors("49d6d624", List.of("pending.py", "clerks.py"), "--actors", "Postman,Clerk", "--tasks",
+        "Clerk$JammedPrinter");
+  }
+
+  @ReleaseTest
+  @Test
+  void hostsOfTheFirstReleaseWithActorsAreReplacedAndNoCallFails() throws Exception {
+    replaceWithActors("2fe021ff", List.of("pending.py"), "--actors", "Postman");
+  }
+
+  private void replaceWithActors(String version, List<String> scripts, String... actors) throws Exception {
+    Path jar = RELEASED.resolve(version).resolve("host.jar");
+    startCluster(jar, Stream.concat(Stream.of("--partitions", "3", "--config", RELEASED + "/small.json", "--classpath",
+        jar.resolveSibling("programs.jar").toString()), Stream.of(actors)).toArray(String[]::new));
     List<HostProcess> hosts = cluster.hosts();
     assertThat(values("write", hosts.get(0))).endsWith("values are written");
-    assertThat(pending("write", hosts.get(0))).isEqualTo("all work is pending");
+    for (String script : scripts) {
+      assertThat(pending(script, "write", hosts.get(0))).isEqualTo("all work is pending");
+    }
     for (HostProcess host : hosts) {
       clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
           "{" + host + "}calls"));
@@ -99,13 +112,15 @@ class ReleasedUpgradeIT {
     awaitOwnProtocol(jar);
     requireThatNoCallFailed();
     assertThat(values("check", hosts.get(2))).endsWith("values are there");
-    assertThat(pending("check", hosts.get(2))).isEqualTo("all work is done");
+    for (String script : scripts) {
+      assertThat(pending(script, "check", hosts.get(2))).isEqualTo("all work is done");
+    }
   }
 
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff"})
+  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624"})
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);
@@ -250,8 +265,8 @@ class ReleasedUpgradeIT {
     return lastLineOf("values.py", action, place.bridge(), place.python(), keyFile());
   }
 
-  private String pending(String action, HostProcess at) throws Exception {
-    return lastLineOf("pending.py", action, cluster.placeOf(at).bridge(), keyFile());
+  private String pending(String script, String action, HostProcess at) throws Exception {
+    return lastLineOf(script, action, cluster.placeOf(at).bridge(), keyFile());
   }
 
   private Path keyFile() throws Exception {

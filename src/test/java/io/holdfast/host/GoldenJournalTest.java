@@ -94,7 +94,7 @@ class GoldenJournalTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
   void whatWasWrittenIsReadAsItWas(String version) throws Exception {
     copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
     importInto(directory.resolve("imported"), GOLDEN.resolve(version).resolve("export.jsonl"));
