@@ -4,7 +4,7 @@ import holdfast
 from staff import NoBudget
 
 
-class Company(holdfast.Actor, type="company"):
+class Company(holdfast.Actor, type="company", strict=True):
     """Adds up what all raises cost."""
 
     cost: int = 0
@@ -17,7 +17,7 @@ class Company(holdfast.Actor, type="company"):
         return self.cost
 
 
-class Employee(holdfast.Actor, type="employee"):
+class Employee(holdfast.Actor, type="employee", strict=True):
     """Somebody who works here. The key is the name."""
 
     salary: int = 50_000

@@ -19,7 +19,7 @@ from .holders import HolderCase, holder
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
 if HAS_PYDANTIC:
-    from pydantic import BaseModel, Field, HttpUrl, RootModel, SecretStr, create_model
+    from pydantic import BaseModel, EmailStr, Field, HttpUrl, RootModel, SecretStr, create_model
 
     class Line(BaseModel, frozen=True, strict=True):
         sku: str = Field(alias="SKU")
@@ -87,6 +87,11 @@ class PydanticTest(HolderCase):
         data, more = pickle.dumps(LINE), create_model("Line", __base__=Line, count=(int, 1))
         with mock.patch.object(sys.modules[__name__], "Line", more):
             self.assertEqual(more(SKU="tea", price=LINE.price), from_call(pickle.loads(data), more))
+
+    def test_data_stays_plain_under_a_class_that_cannot_validate_it(self) -> None:
+        self.assert_read(BaseModel, {"sku": "tea"}, {"sku": "tea"})
+        with mock.patch.dict(sys.modules, email_validator=None):
+            self.assert_read(EmailStr, "ann@shop.example", "ann@shop.example")
 
     def test_a_default_may_be_its_field(self) -> None:
         self.assertEqual([], holdfast.ActorKit(holder(list[Line], Field(default_factory=list)), 1).actor.kept())

@@ -2,7 +2,6 @@
 import builtins
 import contextlib
 import copy
-import functools
 import inspect
 import re
 import threading
@@ -14,7 +13,7 @@ from .._operations import ObjectOperations
 from ..actor_names import Key, actor_at, class_at, defined, is_name
 from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
-from .calls import ERROR, RESULT, Method, method_of, packed, through_proxy
+from .calls import ERROR, RESULT, Method, ProxyMethod, method_of, packed, through_proxy
 from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
 from .entries import Entries as Entries
@@ -193,7 +192,8 @@ class Actor:
                 setattr(cls, name, members[1])
         for name in dir(cls):
             member = inspect.getattr_static(cls, name, None)
-            if name.startswith("_") or name in _HOOKS or name in vars(Actor) and member is vars(Actor)[name]:
+            if name.startswith("_") or name in _HOOKS or name in vars(Actor) and (
+                    member is vars(Actor)[name] or member is getattr(Actor, name)):
                 continue
             if name in vars(Actor) and name not in _YIELDING or (
                     inspect.isfunction(member) and hasattr(ObjectOperations, name)
@@ -370,7 +370,7 @@ class Actor:
     @classmethod
     def _holdfast_method(cls, name: str, line: Any, call: Callable[..., Any]) -> Callable[..., Any]:
         """For proxies, which do not import the modules of actors."""
-        return functools.partial(through_proxy, cls, name, line, call)
+        return ProxyMethod(through_proxy, cls, name, line, call)
 
     def _running(self) -> Effects:
         if self._effects is None or self._effects.has_ended:

@@ -151,6 +151,13 @@ def _can_be_pickled(value: Any) -> bool:
         return False
 
 
+class ProxyMethod(functools.partial):  # type: ignore[type-arg]
+    """`through_proxy` with its first four arguments. A program may pass it to another process, as in `pool.map`."""
+
+    def __reduce__(self) -> Any:
+        return functools.partial, (self.args[3],)  # the plain call, because a connection cannot be pickled
+
+
 def through_proxy(kind: Any, name: str, line: Any, call: Callable[..., Any], /, *args: Any, **named: Any) -> Any:
     """Makes the call of a proxy, for threads or for asyncio, with what the class says about it."""
     method = method_of(kind, name)

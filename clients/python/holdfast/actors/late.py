@@ -31,13 +31,13 @@ class Remains:
 
     def settle(self) -> None:
         """Call this after dropping the instance. If it is still alive then, other code has it."""
-        held = self._instance()
+        held = self._held = self._instance()
         if held is not None and rules_of(self._kind).is_strict:
             object.__setattr__(held, "__class__", _read_only(self._kind))
             self._catch_up()
             _freeze_state(held, self._kind)
+            self._live = {}  # it has copies now. What cannot be frozen, such as a deque, is still among the values
         else:
-            self._held = held
             self._catch_up()
 
     def _catch_up(self) -> None:

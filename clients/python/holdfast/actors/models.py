@@ -12,7 +12,12 @@ def model_form(kind: Any) -> Optional[Form]:
     if not hasattr(kind, "__get_pydantic_core_schema__") or not any(
             base.__module__.startswith("pydantic") for base in kind.__mro__):
         return None
-    model = _Model(kind)
+    if kind is importlib.import_module("pydantic").BaseModel:  # it has no fields, so it would drop all data
+        return None
+    try:
+        model = _Model(kind)
+    except ImportError:  # such as EmailStr without its optional package, whose values are plain text
+        return None
     return Form(kind, model.write, model.read, is_lenient=True, load=model.load)
 
 

@@ -37,7 +37,8 @@ class Rules:
     def warn(self, risk: str) -> None:
         """Logs each risk once. @param risk: says what may be lost and what to do, and contains no data or key"""
         if risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
-            text = "%s: %s. With strict=True in its class statement, this is refused." % (self._name, risk)
+            advice = "" if self.is_strict else " With strict=True in its class statement, this is refused."
+            text = "%s: %s.%s" % (self._name, risk, advice)
             if self._warnings.setdefault(risk, text) is text:  # without a lock, because the garbage collector calls it
                 tell("%s", text)
 

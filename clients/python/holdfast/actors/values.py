@@ -83,6 +83,8 @@ def _aliased(alias: Any) -> Any:
 
 
 def is_shared(hint: Any) -> bool:
+    if type(hint) is list:  # the parameters of a Callable
+        return True
     form, outer, inner = _meaning(hint)
     return not converts(hint) or (all(map(is_shared, inner)) if form is None else form.is_shared)
 
@@ -515,7 +517,8 @@ def value_of(member: enum.Enum, _: Convert) -> Any:
 def _member(kind: Any, data: Any) -> Any:
     """By its value. Java sends the name in lower case, and JSON has a list for a tuple."""
     try:
-        return kind(tuple(data) if type(data) is list and tuple(data) in [each.value for each in kind] else data)
+        values = [each.value for each in kind] if type(data) is list else []
+        return kind(tuple(data) if values and tuple(data) in values and data not in values else data)
     except ValueError:
         for name, member in kind.__members__.items():
             if data in (name, name.lower()):
@@ -548,5 +551,6 @@ def _items(data: Any, outer: Any, inner: Tuple[Any, ...], read: Convert) -> Any:
             items = _each(data, inner, read)
             collected = _collected(_SETS[outer], items)
             return collected if len(collected) == len(items) or read is from_call else items  # 0.3 stored any list
-        return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
+        if read is from_call or all(type(each) in (list, tuple) and len(each) == 2 for each in data):
+            return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
     return _each(data, inner, read)
