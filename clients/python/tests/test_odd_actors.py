@@ -75,10 +75,11 @@ class OnDataOf03Test(OnReleasedData):
     def test_what_0_4_refused_runs_again_with_one_warning(self) -> None:
         played, log = self.play({"same", "warns", "repaired"})
         shown = {each["type"]: each.get("warnings") or [] for each in self.m.host.overview()["actors"]}
+        self.assertEqual({name: played[name]["warnings"] for name in shown}, shown)  # it has a limited number of types
+        self.assertTrue(any(shown.values()))
         for name, now in played.items():
             with self.subTest(name):
                 self.assertEqual(int(now["verdict"] == "warns"), len(now["warnings"]), now["warnings"])
-                self.assertEqual(now["warnings"], shown.get(name, []))
                 for warning in now["warnings"]:
                     self.assertIn("strict=True", warning)
                     self.assertEqual(1, log.count(warning))

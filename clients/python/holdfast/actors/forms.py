@@ -136,7 +136,7 @@ def _are_alike(one: Any, other: Any) -> bool:
 def _hints(kind: Any) -> Dict[str, Any]:
     try:
         return typing.get_type_hints(kind)
-    except (NameError, AttributeError, TypeError):  # only a type checker knows an annotation, so the fields take plain data
+    except (NameError, AttributeError, TypeError):  # only a type checker knows an annotation, so data stays plain
         return {}
 
 
