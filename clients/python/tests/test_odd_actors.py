@@ -64,8 +64,8 @@ class OnReleasedData(unittest.TestCase):
                 self.assertEqual((wanted["answers"], wanted["state"]), (now["answers"], now["state"]))
                 if failures(wanted) == failures(self.recorded[name]):  # then both have stored the same changes
                     self.assertEqual(wanted["state"], now.get("recorded_state"))
-                    if wanted["state"] is not None:
-                        self.assertEqual(repr(self.m.state(name, "recorded")), repr(self.m.state(name, key)))
+                if wanted == self.recorded[name] and wanted["state"] is not None:  # and in the same form
+                    self.assertEqual(repr(self.m.state(name, "recorded")), repr(self.m.state(name, key)))
         return played, ended.stderr
 
 

@@ -3,6 +3,7 @@ import importlib
 import inspect
 from typing import Any, Optional
 
+from ..outages import tell
 from .forms import Convert, Form, lost
 from .pickles import StandIn
 
@@ -16,7 +17,8 @@ def model_form(kind: Any) -> Optional[Form]:
         return None
     try:
         model = _Model(kind)
-    except ImportError:  # such as EmailStr without its optional package, whose values are plain text
+    except ImportError as missing:  # such as EmailStr without its optional package, whose values are plain text
+        tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
         return None
     return Form(kind, model.write, model.read, is_lenient=True, load=model.load)
 
