@@ -107,7 +107,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     outcome = null;
     trace = running().traceOfEffects();
     if (operation == StateMending.OPERATION) {
-      mending = new StateMending(home, running()).facts(() -> instances.next(home.code(), this));
+      mending = new StateMending(home, running()).facts(() -> instances.next(home.code(), this, operation.name()));
       return mending.map(Value.none());
     }
     ReminderSet due = running() instanceof ReminderCall reminder ? reminder.due() : null;
@@ -123,7 +123,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     isTriedAgain = due != null || runsMessage();
     boolean waitsForCode = due != null ? !home.code().handlesRefusals() : Attempt.waitsForCode(running());
-    Actor<?> actor = begin();
+    Actor<?> actor = begin(operation.name());
     RunningOperation now = new RunningOperation(home, running());
     begun = now;
     StallWatch stalls = home.cell.shard.stalls();
@@ -149,6 +149,9 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
       stalls.onLoop = null;
     }
     if (!outcome.isComplete()) {
+      if (actor != null) {
+        instances.waits(strictness());
+      }
       awaited = now;
       outcome = now.await(outcome);
     }
@@ -174,13 +177,13 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
    * @return null if the code is in workers
    * @throws HoldfastException if the class cannot be made, or cannot take the state
    */
-  private Actor<?> begin() {
+  private Actor<?> begin(String operation) {
     if (home.code().isInWorkers()) {
       effects = new Effects(data);
       return null;
     }
     StateModel form = home.code().state();
-    Actor<?> actor = instances.next(home.code(), this);
+    Actor<?> actor = instances.next(home.code(), this, operation);
     Written last = loaded;
     loaded = null;
     Written state = last == null ? null
@@ -286,7 +289,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
   /** @return why nothing was committed; null if all was */
   private HoldfastException takeEffect(Effects wanted, OperationModel operation) {
     try {
-      List<ActorFact> facts = wanted.facts(home.journal().protocol());
+      List<ActorFact> facts = wanted.facts(home.journal().protocol(), onlyReads(operation));
       if (!home.code().isInWorkers()) {
         instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), outcome.result());
         operation.checkResultArrives(outcome.result(), strictness());
@@ -326,10 +329,14 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
   }
 
+  private boolean onlyReads(OperationModel operation) {
+    return running() instanceof AskCall || operation.reads() && !(running() instanceof ReminderCall);
+  }
+
   private void requireMayChange(OperationModel operation) {
     if (running() instanceof AskCall) {
       throw AskCall.changes(running().data());
-    } else if (operation.reads() && !(running() instanceof ReminderCall)) {
+    } else if (onlyReads(operation)) {
       throw new Failed("TypeError", running() + " is marked reads = true, but has changed or sent something, so it had "
           + "no effect; remove the mark");
     }
@@ -478,7 +485,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     } else {
       Actor<?> actor;
       try {
-        actor = begin();
+        actor = begin(REFUSED);
       } catch (Throwable cannotRun) {
         return false;
       }
@@ -504,7 +511,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
     }
     Actor<?> actor;
     try {
-      actor = begin();
+      actor = begin(REFUSED);
     } catch (Throwable cannotRun) {
       return;
     }
@@ -550,7 +557,7 @@ final class ActorObject extends UserObject<ActorFact> implements AnyActor {
           facts = List.of(refusal.notice(home.name(), error, expected));
         } else {
           actor.refused(refusal.call(), error);
-          facts = wanted.facts(home.journal().protocol());
+          facts = wanted.facts(home.journal().protocol(), false);
           facts.forEach(this::requireReadable);
           requireRoom(wanted, facts, OUTBOXES_FOR_REFUSALS);
         }

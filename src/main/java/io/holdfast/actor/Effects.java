@@ -248,15 +248,22 @@ final class Effects {
    * counts as {@link #setState} does.
    *
    * @param protocol that all hosts read
+   * @param onlyReads whether any fact would fail the operation
    * @throws HoldfastException if the state cannot be stored, or there would be too many reminders
    */
-  List<ActorFact> facts(int protocol) {
+  List<ActorFact> facts(int protocol, boolean onlyReads) {
     recording.requireNoRefusal();
     List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
       facts.add(new Deleted());
     }
     after = form == null ? null : form.write(this::state, before);
+    if (onlyReads && after != null && !form.strictness().isStrict() && !after.sorted().equals(before.sorted())
+        && after.hasSameParts(before)) {
+      form.strictness().warn("An operation that only reads has changed whether a map or set of the state is sorted, "
+          + "which is not stored. Sort a copy, and do not give it to setState()");
+      after = before;
+    }
     List<ActorFact> ofEntries = entries == null ? List.of() : entries.facts();
     // The state says for the entries, too, that the actor exists, and which class is too old for it.
     boolean needsState = !ofEntries.isEmpty()

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.model.SharedType;
+import io.holdfast.model.Strictness;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -14,7 +15,9 @@ import java.util.stream.Stream;
  * but its {@code this} by which it could be told from the operation that runs by then.
  *
  * <p>The instance is a shallow copy of the one before: that is cheap, and fields such as caches stay. But an object in
- * a field may refer back to the earlier instance, as a lambda does. Then the factory makes the next one.
+ * a field may refer back to the earlier instance, as a lambda does. Then the factory makes the next one. A class that
+ * is not {@link Strict} keeps such an instance, with its caches, until an operation has waited for a Future: a correct
+ * operation leaves a callback with effects behind only if it gives up waiting for it.
  */
 final class Instances {
   /** The fields in which objects of a class may have other objects. Null if they cannot be read. */
@@ -41,6 +44,9 @@ final class Instances {
   private volatile Actor<?> latest; // null before the first operation, and after a failure
   private volatile boolean hasHiddenReference; // to the one that the factory has made: a copy has called that
   private InstanceFields fields;
+  private LateAssignments late;
+  private boolean hasWaited; // the latest operation
+  private boolean isShared; // an earlier operation has run in the latest instance
 
   private static Stream<Field> fieldsOf(Class<?> type) {
     return Stream.<Class<?>>iterate(type, each -> each != null && each != Actor.class, Class::getSuperclass)
@@ -49,9 +55,14 @@ final class Instances {
   }
 
   /** The instance for the next operation. Throws what the factory throws. */
-  Actor<?> next(ActorClass code, ActorObject owner) {
+  Actor<?> next(ActorClass code, ActorObject owner, String operation) {
+    boolean mayShare = !hasWaited && !owner.strictness().isStrict() && (latest == made || !hasHiddenReference);
+    hasWaited = false;
+    isShared = false;
     if (latest != null && canCopy(latest)) {
-      latest = copy(latest);
+      return continueInCopy(operation);
+    } else if (latest != null && mayShare) {
+      isShared = true;
       return latest;
     }
     forget();
@@ -59,8 +70,33 @@ final class Instances {
     fresh.belongTo(owner);
     fields = new InstanceFields(fresh, code::newInstance, owner.strictness());
     made = fresh;
-    latest = canCopy(fresh) ? copy(fresh) : fresh;
+    latest = fresh;
+    late = new LateAssignments(fresh, Instances::isBoundToInstance);
+    return canCopy(fresh) ? continueInCopy(operation) : fresh;
+  }
+
+  private Actor<?> continueInCopy(String operation) {
+    latest = copy(latest);
+    late.continueIn(latest, operation);
     return latest;
+  }
+
+  /** The latest operation has returned a Future that is not complete, so other code may run before it ends. */
+  void waits(Strictness strictness) {
+    hasWaited = true;
+    if (isShared) {
+      strictness.warn("Operations share one instance, because a field refers back to the actor, as a lambda may. So a "
+          + "callback that outlives its operation could overwrite the changes of a later one. Replace that field with "
+          + "a method");
+    }
+  }
+
+  private static boolean isBoundToInstance(Object held) {
+    try {
+      return held instanceof Actor<?> || refersToActor(held) || hasItemThatRefersToActor(held);
+    } catch (IllegalAccessException | LinkageError unknown) {
+      return true;
+    }
   }
 
   /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */

@@ -217,7 +217,12 @@ public final class StateModel {
     }
 
     public boolean isSameAs(Written other) {
-      return other != null && Arrays.equals(json, other.json) && sorted.equals(other.sorted);
+      return hasSameParts(other) && sorted.equals(other.sorted);
+    }
+
+    /** As {@link #isSameAs}, whichever maps and sets are sorted. */
+    public boolean hasSameParts(Written other) {
+      return other != null && Arrays.equals(json, other.json);
     }
   }
 

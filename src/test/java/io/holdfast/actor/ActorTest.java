@@ -176,6 +176,7 @@ class ActorTest extends Steps {
   }
 
   /** The first call leaves a callback behind, and the second waits for what that waits for. */
+  @Strict
   static final class HandlingActor extends CachingActor {
     private final Map<String, Supplier<Future<Integer>>> handlers = Map.of("count", this::handle);
     private final Future<Void> slow;

@@ -18,10 +18,12 @@ import io.holdfast.cli.settings.DeployedClasses;
 import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -89,6 +91,25 @@ class ActorViewsTest {
     assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  ON DISK  WAITING  LONGEST WAIT  FAILED");
     assertThat(shown.get(5)).matches("stock +500 +\\d+ +0 +0 +- +0");
     assertThat(shown.get(6)).matches("cart +0 +0 +0 +0 +- +0");
+  }
+
+  @Test
+  void topShowsTheWarningsOfAWorkerOnceAndAsPlainText() throws Exception {
+    String worker = "a worker with a long id";
+    await(Host.of(host.vertx()).orElseThrow().create("pool", "workers", DictValue.of()));
+    await(objects.call("workers", "attach", worker, "w"));
+    await(objects.call("workers", "offer_actor", "note", worker,
+        Map.of("doc", "", "methods", Map.of("add", Map.of("doc", "", "reads", false)))));
+    while (objects.call("note/1", "describe").otherwiseEmpty().await() == null) {
+      Thread.yield(); // until the host has heard of the type
+    }
+    Future<Value> call = objects.call("note/1", "add");
+    Value task = ((DictValue) ((ListValue) await(objects.call("workers", "take", worker))).items().get(0)).get("id");
+    await(objects.call("workers", "take", worker,
+        List.of(Map.of("id", task, "result", 1, "warnings", List.of("It is\nlost.", "It is\nlost."))), 0, 0));
+    await(call);
+    assertThat(topWith("Warning")).filteredOn(line -> line.contains("lost.")).singleElement().asString()
+        .startsWith("Warning for note: It is");
   }
 
   @Test
