@@ -2,10 +2,12 @@ package wallet;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
+import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.vertx.core.Future;
 
 /** Credits that their owner buys through a bank, or collects from another wallet. */
+@Strict
 public class WalletActor extends Actor<WalletActor.State> implements Wallet {
   public record State(long balance, long lines) {}
 

@@ -1,12 +1,14 @@
 package shop;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Strict;
 import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
+@Strict
 public class CartActor extends Actor<CartActor.State> implements Cart {
   static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("shop.patience", 30 * 60));
 

@@ -1,8 +1,10 @@
 package shop;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 
+@Strict
 public class StockActor extends Actor<StockActor.State> implements Stock {
   public record State(long reserved) {}
 

@@ -1,6 +1,7 @@
 package tickets;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
+@Strict
 public class OrderActor extends Actor<OrderActor.State> implements Order {
   public record State(Status status, String event, List<Integer> seats, String note) {}
 
