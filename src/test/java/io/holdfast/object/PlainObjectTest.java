@@ -347,6 +347,7 @@ class PlainObjectTest {
     IntStream.range(0, 600).forEach(i -> queued.add(kit.callAnonymously("next")));
     kit.holdTasks();
     slow.promise.complete("go");
+    kit.runNextTask(); // the one that lets the callbacks of the Future go first
     kit.runNextTask();
     assertThat(queued.stream().filter(KitCall::isAnswered)).hasSize(256);
     assertThat(kit.tasksLeft()).isEqualTo(1);
