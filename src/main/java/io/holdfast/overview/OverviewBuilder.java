@@ -141,6 +141,7 @@ public final class OverviewBuilder {
     return ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).stream()
         .sorted(Comparator.comparing((ActorUse type) -> !type.stalls().isEmpty())
             .thenComparing(type -> type.waiting() + type.failed() + type.kept() > 0)
+            .thenComparing(type -> !type.warnings().isEmpty())
             .thenComparingLong(ActorUse::actors).reversed()).limit(most).toList();
   }
 

@@ -110,6 +110,9 @@ class ActorViewsTest {
     await(call);
     assertThat(topWith("Warning")).filteredOn(line -> line.contains("lost.")).singleElement().asString()
         .startsWith("Warning for note: It is");
+    makeStock(1);
+    assertThat(topWith("ACTOR TYPE")).as("a cut list keeps the types with warnings")
+        .filteredOn(line -> line.matches("(note|stock) .*")).first().asString().startsWith("note");
   }
 
   @Test
