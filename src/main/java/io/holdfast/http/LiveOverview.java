@@ -9,12 +9,9 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +33,7 @@ final class LiveOverview {
   private volatile long timer; // set on the context only, as is the next; 0 while nobody looks
   private boolean asking;
 
-  private record Viewer(HttpServerResponse response, SignedIn who, long untilMs) {
+  private record Viewer(EventStream stream, SignedIn who, long untilMs) {
   }
 
   LiveOverview(Host host, HttpOptions options, Calls calls) {
@@ -55,7 +52,7 @@ final class LiveOverview {
       throw new Unavailable("this host shows the overview to " + options.viewers + " pages, its limit; close one, or "
           + "try again later");
     }
-    Viewer viewer = new Viewer(request.response(), request.get(HttpEntrance.SIGNED_IN),
+    Viewer viewer = new Viewer(new EventStream(request.request()), request.get(HttpEntrance.SIGNED_IN),
         host.clock().nowMs() + options.viewMs);
     viewers.add(viewer);
     calls.call(request, "", OPERATION, Arguments.none()).answer().onComplete(first -> {
@@ -63,18 +60,14 @@ final class LiveOverview {
         viewers.remove(viewer);
         HttpAnswers.error(request, (HoldfastException) first.cause());
         return;
-      } else if (viewer.response().closed() || viewer.response().ended()) {
+      } else if (viewer.stream().isOver()) {
         viewers.remove(viewer);
         return;
       }
-      asEvents(viewer.response()).closeHandler(gone -> viewers.remove(viewer)).write(event(first));
+      request.response().closeHandler(gone -> viewers.remove(viewer));
+      viewer.stream().write(event(first));
       context.runOnContext(here -> begin());
     });
-  }
-
-  static HttpServerResponse asEvents(HttpServerResponse response) {
-    return response.exceptionHandler(broken -> { }).putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
-        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store").putHeader("X-Accel-Buffering", "no").setChunked(true);
   }
 
   /** Whether the overview is worked out every second. */
@@ -106,30 +99,20 @@ final class LiveOverview {
       call.answer().onComplete(overview -> {
         asking = false;
         Buffer event = event(overview);
-        viewers.forEach(viewer -> send(viewer, event));
+        viewers.forEach(viewer -> viewer.stream().offer(event)); // a page may miss events: each says everything
       });
     }
   }
 
-  /** A page that does not keep up misses events: each says everything. */
-  private static void send(Viewer viewer, Buffer event) {
-    if (viewer.response().isChunked() && !viewer.response().writeQueueFull()) {
-      viewer.response().write(event);
-    }
-  }
-
   private static Buffer event(AsyncResult<Value> overview) {
-    return overview.succeeded() ? event("message", overview.result())
-        : event("problem", DictValue.of("error", HttpAnswers.details((HoldfastException) overview.cause())));
-  }
-
-  static Buffer event(String name, Value data) {
-    return Buffer.buffer("event: " + name + "\ndata: ").appendBytes(ValueJson.toBytes(data)).appendString("\n\n");
+    return overview.succeeded() ? EventStream.event("message", overview.result())
+        : EventStream.event("problem",
+            DictValue.of("error", HttpAnswers.details((HoldfastException) overview.cause())));
   }
 
   private void end(Viewer viewer) {
     viewers.remove(viewer);
-    viewer.response().end();
+    viewer.stream().end();
   }
 
   /** Ends all streams. */

@@ -11,7 +11,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +30,7 @@ final class StateRoutes {
   private final Host host;
   private final Calls calls;
   private final int mostStreams;
-  private final Set<HttpServerResponse> streams = ConcurrentHashMap.newKeySet();
+  private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
 
   StateRoutes(Host host, HttpOptions options, Calls calls) {
     mostStreams = options.stateStreams;
@@ -78,68 +77,60 @@ final class StateRoutes {
     } else if (request.request().headers().contains(Calls.NUMBER)) {
       throw new BadArguments("a stream is no single call; leave " + Calls.NUMBER + " out");
     }
-    streams.add(request.response());
+    EventStream stream = new EventStream(request.request());
+    streams.add(stream);
     try {
-      ask(request, Value.none());
+      ask(request, stream, Value.none());
     } catch (HoldfastException malformed) {
-      streams.remove(request.response());
+      streams.remove(stream);
       throw malformed;
     }
   }
 
-  private void ask(RoutingContext request, Value seen) {
-    HttpServerResponse response = request.response();
-    if (isOver(request)) {
+  private void ask(RoutingContext request, EventStream stream, Value seen) {
+    if (isOver(request, stream)) {
       return;
     }
     calls.call(request, "", READ, Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS)))
         .answer().onSuccess(state -> {
           Value number = ((DictValue) state).get("number");
-          if (!isOver(request)) { // the next call waits for the write: a slow client skips states, and takes no memory
-            write(response, number.equals(seen) ? Buffer.buffer(":\n\n") : LiveOverview.event("message", state))
-                .onSuccess(written -> ask(request, number));
+          // the next call waits for the write: a slow client skips states, and takes no memory
+          if (!isOver(request, stream)) {
+            write(stream, number.equals(seen) ? Buffer.buffer(":\n\n") : EventStream.event("message", state))
+                .onSuccess(written -> ask(request, stream, number));
           }
-        }).onFailure(e -> failed(request, seen, (HoldfastException) e));
+        }).onFailure(e -> failed(request, stream, seen, (HoldfastException) e));
   }
 
   /** Ends the stream if its client has gone, or has signed out. */
-  private boolean isOver(RoutingContext request) {
-    HttpServerResponse response = request.response();
-    boolean isOver = response.closed() || response.ended() || request.<SignedIn>get(HttpEntrance.SIGNED_IN).isOver();
+  private boolean isOver(RoutingContext request, EventStream stream) {
+    boolean isOver = stream.isOver() || request.<SignedIn>get(HttpEntrance.SIGNED_IN).isOver();
     if (isOver) {
-      end(response);
+      end(stream);
     }
     return isOver;
   }
 
-  private void failed(RoutingContext request, Value seen, HoldfastException error) {
+  private void failed(RoutingContext request, EventStream stream, Value seen, HoldfastException error) {
     if (error instanceof Unavailable || error instanceof Unknown || error instanceof Timeout) {
-      write(request.response(), Buffer.buffer(":\n\n"))
-          .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, seen)));
-    } else if (!request.response().isChunked()) {
-      streams.remove(request.response());
+      write(stream, Buffer.buffer(":\n\n"))
+          .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, stream, seen)));
+    } else if (!stream.hasBegun()) {
+      streams.remove(stream);
       HttpAnswers.error(request, error);
     } else {
-      write(request.response(), LiveOverview.event("problem", DictValue.of("error", HttpAnswers.details(error))))
-          .onSuccess(written -> end(request.response()));
+      write(stream, EventStream.event("problem", DictValue.of("error", HttpAnswers.details(error))))
+          .onSuccess(written -> end(stream));
     }
   }
 
-  private Future<Void> write(HttpServerResponse response, Buffer event) {
-    synchronized (response) {
-      Future<Void> written = response.closed() || response.ended() ? Future.failedFuture("the stream has ended")
-          : (response.isChunked() ? response : LiveOverview.asEvents(response)).write(event);
-      return written.onFailure(gone -> streams.remove(response));
-    }
+  private Future<Void> write(EventStream stream, Buffer event) {
+    return stream.write(event).onFailure(gone -> streams.remove(stream));
   }
 
-  private void end(HttpServerResponse response) {
-    streams.remove(response);
-    synchronized (response) {
-      if (!response.closed() && !response.ended()) {
-        (response.isChunked() ? response : LiveOverview.asEvents(response)).end();
-      }
-    }
+  private void end(EventStream stream) {
+    streams.remove(stream);
+    stream.end();
   }
 
   /** Ends all streams. Browsers begin them again, at this host or another. */
