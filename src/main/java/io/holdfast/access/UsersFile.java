@@ -5,18 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.holdfast.system.DurableFiles;
 import io.holdfast.value.BadJson;
 import io.holdfast.value.HandwrittenJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -49,7 +48,6 @@ public record UsersFile(Map<String, UserEntry> users) {
   public static final UsersFile EMPTY = new UsersFile(Map.of());
 
   private static final JsonMapper MAPPER = new JsonMapper();
-  private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
   /** @throws BadUsersFile if there are too many, or two have the same key */
   public UsersFile {
@@ -122,7 +120,7 @@ public record UsersFile(Map<String, UserEntry> users) {
 
   /** Refuses a file that other accounts can read, as ssh does for its keys. */
   private static void requireOwnerOnly(Path file, String shown) throws IOException {
-    if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    if (!DurableFiles.isPosix(file)) {
       return;
     }
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
@@ -232,24 +230,13 @@ public record UsersFile(Map<String, UserEntry> users) {
    * @throws IOException if it cannot be written; the old file is then unchanged
    */
   public void write(Path file) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    Files.createDirectories(directory);
-    boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-    Path written = posix ? Files.createTempFile(directory, ".users", ".json",
-        PosixFilePermissions.asFileAttribute(OWNER_ONLY)) : Files.createTempFile(directory, ".users", ".json");
-    try {
-      Files.write(written, text().getBytes(StandardCharsets.UTF_8));
-      if (posix && Files.exists(file)) {
-        keepReaders(file, written);
+    DurableFiles.createDirectories(file.toAbsolutePath().getParent());
+    DurableFiles.replacePrivate(target(file), draft -> {
+      Files.write(draft, text().getBytes(StandardCharsets.UTF_8));
+      if (DurableFiles.isPosix(file) && Files.exists(file)) {
+        keepReaders(file, draft);
       }
-      try {
-        Files.move(written, target(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      } catch (AtomicMoveNotSupportedException e) {
-        Files.move(written, target(file), StandardCopyOption.REPLACE_EXISTING);
-      }
-    } finally {
-      Files.deleteIfExists(written);
-    }
+    });
   }
 
   /** Otherwise a change by root would lock the host out. */

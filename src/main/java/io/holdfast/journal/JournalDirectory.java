@@ -3,11 +3,10 @@ package io.holdfast.journal;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.tools.DividedJournal;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** The directory of a journal, locked for this process. */
 record JournalDirectory(Path path, JournalLock lock, JournalFile file) {
@@ -39,13 +38,6 @@ record JournalDirectory(Path path, JournalLock lock, JournalFile file) {
 
   /** Only the owner may read the directory, because it contains the secrets of sessions. */
   private static void make(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Path parent = directory.toAbsolutePath().getParent();
-      if (parent != null) {
-        Files.createDirectories(parent);
-      }
-      Files.createDirectory(directory,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    }
+    DurableFiles.createPrivateDirectory(directory);
   }
 }

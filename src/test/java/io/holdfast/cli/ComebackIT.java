@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Shop;
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.system.WorkDirectory;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +109,7 @@ class ComebackIT {
   private void replaceDiskAndLoseNext(int reserved) throws Exception {
     Machine wiped = machines.get(1);
     wiped.process.kill().ended();
-    PrivateFiles.deleteAll(wiped.data);
+    WorkDirectory.deleteAll(wiped.data);
     wiped.start(true).awaitBridge();
     machines.get(0).process.kill().ended();
     reserve(wiped, reserved + 1);

@@ -4,12 +4,12 @@ import static io.holdfast.http.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.Program;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.system.DurableFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -39,11 +39,9 @@ class JsonLogIT {
   }
 
   private HoldfastProcess serve() throws Exception {
-    try (var users = PrivateFiles.create(directory.resolve("users.json"))) {
-      users.write(StandardCharsets.UTF_8.encode("""
-          {"users": {"ana": {"key": "%s", "permissions": [{"objects": ["*"], "operations": ["*"]}]}}}
-          """.formatted(ANAS_KEY)));
-    }
+    DurableFiles.createPrivate(directory.resolve("users.json"), """
+        {"users": {"ana": {"key": "%s", "permissions": [{"objects": ["*"], "operations": ["*"]}]}}}
+        """.formatted(ANAS_KEY).getBytes(StandardCharsets.UTF_8));
     Files.writeString(directory.resolve("conf.json"), """
         {"logFormat": "json", "access": {"users": "users.json"}, "declare": ["stock=dict", "go=event", "old=list"]}
         """);

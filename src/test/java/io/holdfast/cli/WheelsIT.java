@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +124,6 @@ class WheelsIT {
       Ended demo = run(home, home.resolve("environment/bin") + ":" + tools, List.of("holdfast", "demo"));
       assertThat(demo.out()).as("%s", demo).singleElement().asString().startsWith("OK ");
     }
-    PrivateFiles.deleteAll(home); // JUnit would warn about each link in the environment
+    WorkDirectory.deleteAll(home); // JUnit would warn about each link in the environment
   }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.NoConnection;
 import io.holdfast.cli.terminal.Terminal;
@@ -16,11 +15,11 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.object.ObjectType;
+import io.holdfast.system.DurableFiles;
+import io.holdfast.system.WorkDirectory;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,8 +127,8 @@ final class ExportCommand extends JournalCommand.OfTypes {
   }
 
   private void download(Terminal terminal, HostOperations host, boolean remote) throws IOException {
-    Path copy = Files.createTempDirectory(scratch(terminal), ".holdfast-export-"); // with mode 0700
-    try {
+    try (WorkDirectory work = WorkDirectory.in(scratch(terminal))) {
+      Path copy = work.path();
       new JournalDownload(host, copy).run(terminal);
       try (StoppedJournal journal = StoppedJournal.open(copy)) {
         if (!remote && !journal.isOf(directory(terminal))) {
@@ -138,8 +137,6 @@ final class ExportCommand extends JournalCommand.OfTypes {
         }
         export(terminal, new BestCopies(List.of(journal), new HashSet<>(withoutPartitions)));
       }
-    } finally {
-      PrivateFiles.deleteAll(copy);
     }
   }
 
@@ -167,18 +164,14 @@ final class ExportCommand extends JournalCommand.OfTypes {
   private EndLine writeFile(Terminal terminal, BestCopies copies, List<ObjectType> types)
       throws IOException {
     Path path = terminal.resolve(file);
-    try (FileChannel channel = PrivateFiles.create(path)) {
-      boolean whole = false;
-      try {
-        EndLine end = write(terminal, copies, types, Channels.newOutputStream(channel));
-        channel.force(true);
-        whole = true;
-        return end;
-      } finally {
-        if (!whole) {
-          Files.delete(path);
-        }
+    try (WorkDirectory work = WorkDirectory.in(scratch(terminal))) {
+      Path draft = work.newFile();
+      EndLine end;
+      try (OutputStream out = Files.newOutputStream(draft)) {
+        end = write(terminal, copies, types, out);
       }
+      DurableFiles.renameToNew(draft, path);
+      return end;
     } catch (FileAlreadyExistsException e) {
       throw exists();
     }

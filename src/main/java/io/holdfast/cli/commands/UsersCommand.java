@@ -9,7 +9,6 @@ import io.holdfast.access.UserKey;
 import io.holdfast.access.UsersFile;
 import io.holdfast.cli.settings.AuthKey;
 import io.holdfast.cli.settings.PermissionSpelling;
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.Terminal;
@@ -18,6 +17,7 @@ import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import io.holdfast.system.DurableFiles;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -188,8 +188,8 @@ public final class UsersCommand implements CliCommand {
     }
 
     private void writeKey(Path target, UserKey key) {
-      try (var channel = PrivateFiles.create(target)) {
-        channel.write(StandardCharsets.US_ASCII.encode(key.reveal() + "\n"));
+      try {
+        DurableFiles.createPrivate(target, (key.reveal() + "\n").getBytes(StandardCharsets.US_ASCII));
       } catch (FileAlreadyExistsException e) {
         throw UsageException.unusable("--key-file", keyFile, "the file exists; give the name of a new file");
       } catch (IOException e) {

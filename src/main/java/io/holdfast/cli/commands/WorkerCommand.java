@@ -8,6 +8,7 @@ import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.system.WorkDirectory;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,9 +134,10 @@ public final class WorkerCommand implements CliCommand {
   }
 
   private int work(Terminal terminal, String python, AuthKey key) throws IOException, InterruptedException {
-    Path directory = Files.createTempDirectory("holdfast-worker");
-    Path program = directory.resolve(PROGRAM);
-    try (InputStream packed = WorkerCommand.class.getResourceAsStream("/io/holdfast/cli/" + PROGRAM)) {
+    try (WorkDirectory work = WorkDirectory.in(Path.of(System.getProperty("java.io.tmpdir")));
+        InputStream packed = WorkerCommand.class.getResourceAsStream("/io/holdfast/cli/" + PROGRAM)) {
+      Path directory = work.path();
+      Path program = directory.resolve(PROGRAM);
       Files.copy(packed, program);
       ProcessBuilder command = new ProcessBuilder(command(python, program, key))
           .directory(terminal.directory().toFile()).redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -156,9 +158,6 @@ public final class WorkerCommand implements CliCommand {
         Files.setLastModifiedTime(directory, now);
       }
       return stopped.get() ? ExitCode.OK : workers.exitValue();
-    } finally {
-      Files.deleteIfExists(program);
-      Files.deleteIfExists(directory);
     }
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.cli.settings;
 import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.journal.BadJournal;
+import io.holdfast.system.DurableFiles;
 import io.holdfast.value.Keys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,15 +45,11 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
       byte[] random = new byte[MADE_BYTES];
       new SecureRandom().nextBytes(random);
       String key = HexFormat.of().formatHex(random);
-      try (var channel = PrivateFiles.create(made)) {
-        channel.write(StandardCharsets.US_ASCII.encode(key + "\n"));
-        channel.force(true);
-      }
+      DurableFiles.createPrivate(made, (key + "\n").getBytes(StandardCharsets.US_ASCII));
       return new AuthKey(key.getBytes(StandardCharsets.US_ASCII), made.toString(), true);
     } catch (FileAlreadyExistsException e) {
       return ofFile(made, "--data");
     } catch (IOException e) {
-      made.toFile().delete(); // an empty key would stop each later start
       throw new UsageException("--data: cannot write the key file '" + made + "' (" + reason(e)
           + "); give a directory that this user can write, or --authkey-file FILE")
           .mayPassIf(!BadJournal.isWrongPlace(e));

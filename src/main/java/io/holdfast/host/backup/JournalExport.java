@@ -30,6 +30,7 @@ import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
+import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -111,7 +112,8 @@ public final class JournalExport {
    *     changes
    */
   public EndLine run(LongConsumer read, Path scratch) throws IOException {
-    try (ScratchDirectory files = ScratchDirectory.temporary(scratch)) {
+    try (WorkDirectory work = WorkDirectory.in(scratch);
+        ScratchDirectory files = ScratchDirectory.temporary(work.path())) {
       List<Copy> all = copies.chosen();
       ReplayedState first = all.isEmpty() ? null : restore(all.get(0).journal(), read, files);
       copies.requireAll(first == null ? 1 : first.layout().count());
@@ -119,7 +121,7 @@ public final class JournalExport {
         writeHead();
         give(first, this::write);
       } else {
-        try (ExportRuns runs = new ExportRuns(scratch)) {
+        try (ExportRuns runs = new ExportRuns(work.path())) {
           for (Copy copy : all) {
             ReplayedState state = copy == all.get(0) ? first : restore(copy.journal(), read, files);
             runs.add(sink -> give(state, sink));

@@ -111,7 +111,7 @@ public final class JournalImport {
     layout = partitions;
     header = header(in);
     try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers(), layout);
-        ScratchDirectory files = ScratchDirectory.temporary(directory.toAbsolutePath().getParent())) {
+        ScratchDirectory files = ScratchDirectory.temporary(builder.scratch())) {
       out = builder;
       state = ReplayedState.withoutHost(types, files);
       ExportLine line = types();

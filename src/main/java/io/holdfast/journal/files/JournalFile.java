@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.journal.BadJournal;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -113,11 +113,7 @@ public record JournalFile(String node, boolean begun, String cluster, String vot
 
   /** Replaces the file atomically. */
   public static void writeWhole(Path path, byte[] bytes) throws IOException {
-    Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
-    Files.write(unfinished, bytes);
-    LogFiles.sync(unfinished);
-    Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    LogFiles.sync(path.getParent());
+    DurableFiles.replace(path, draft -> Files.write(draft, bytes));
   }
 
   /** The number of logs that the file {@code journal.json} names. */

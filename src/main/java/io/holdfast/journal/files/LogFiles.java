@@ -1,6 +1,7 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.BadJournal;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -61,9 +62,7 @@ public final class LogFiles {
 
   /** Forces a file to the disk, or the names of the files in a directory. */
   public static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DurableFiles.sync(path);
   }
 
   /** Forces a directory to the disk, with all that is in it. */
@@ -126,8 +125,8 @@ public final class LogFiles {
 
   /** The file for a snapshot that will be written. */
   public Path unfinishedSnapshot(TermIndex at) throws IOException {
-    return Files.createDirectories(directory.resolve("sm")).resolve("snapshot." + at.getTerm() + "_" + at.getIndex()
-        + UNFINISHED);
+    return DurableFiles.createDirectories(directory.resolve("sm"))
+        .resolve("snapshot." + at.getTerm() + "_" + at.getIndex() + UNFINISHED);
   }
 
   /** Forces a snapshot to the disk that has come from another host, and that Ratis will put to use. */
@@ -154,7 +153,7 @@ public final class LogFiles {
       if (Files.exists(directory.resolve("sm"))) {
         deleteAll(former);
       } else {
-        Files.move(former, directory.resolve("sm"), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(former, directory.resolve("sm"));
       }
     }
     deleteArrived();
@@ -168,9 +167,7 @@ public final class LogFiles {
 
   /** Puts a snapshot to use that is complete and on the disk. */
   public static void finishSnapshot(Path unfinished) throws IOException {
-    Files.move(unfinished, unfinished.resolveSibling(name(unfinished).replace(UNFINISHED, "")),
-        StandardCopyOption.ATOMIC_MOVE);
-    sync(unfinished.getParent());
+    DurableFiles.rename(unfinished, unfinished.resolveSibling(name(unfinished).replace(UNFINISHED, "")));
   }
 
   /** Deletes all snapshots except for the one in use, also unfinished ones. */
@@ -346,9 +343,7 @@ public final class LogFiles {
   private static Path cutOff(SegmentFile segment, long end) throws IOException {
     Path copy = segment.path().resolveSibling("torn-" + segment.path().getFileName() + "-at-" + end);
     if (!Files.exists(copy)) {
-      Path unfinished = copy.resolveSibling(copy.getFileName() + ".unfinished"); // the disk may be full
-      Files.copy(segment.path(), unfinished, StandardCopyOption.REPLACE_EXISTING);
-      Files.move(unfinished, copy, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.replace(copy, draft -> Files.copy(segment.path(), draft, StandardCopyOption.REPLACE_EXISTING));
     }
     truncate(segment.path(), end);
     return copy;

@@ -1,9 +1,9 @@
 package io.holdfast.journal.files;
 
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,8 +55,7 @@ public final class PartitionFiles {
   public static void delete(Path journal, int partition) throws IOException {
     Path copy = of(journal, partition);
     finishDeleting(journal);
-    Files.move(copy, copy.resolveSibling(partition + DELETED), StandardCopyOption.ATOMIC_MOVE);
-    LogFiles.sync(copy.getParent());
+    DurableFiles.rename(copy, copy.resolveSibling(partition + DELETED));
     finishDeleting(journal);
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.journal.files;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.files.SegmentFile.Frame;
 import io.holdfast.journal.files.SegmentFile.RaftEntry;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -54,7 +54,7 @@ public final class VoterFiles {
     LogEntryProto first = LogEntryProto.newBuilder().setTerm(1).setIndex(0).setConfigurationEntry(
         RaftConfigurationProto.newBuilder().addAllPeers(names.stream()
             .map(name -> RaftPeer.newBuilder().setId(name).build().getRaftPeerProto()).toList())).build();
-    Files.createDirectories(vote.getParent());
+    DurableFiles.createDirectories(vote.getParent());
     write(vote.resolveSibling(SegmentFile.openName(0)), SegmentFile.withOnly(first));
     write(voters, first.toByteArray());
     writeVote(first.getTerm());
@@ -136,10 +136,6 @@ public final class VoterFiles {
   }
 
   private static void write(Path file, byte[] contents) throws IOException {
-    Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-    Files.write(unfinished, contents);
-    LogFiles.sync(unfinished);
-    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-    LogFiles.sync(file.getParent());
+    DurableFiles.replace(file, draft -> Files.write(draft, contents));
   }
 }

@@ -2,18 +2,16 @@ package io.holdfast.journal.tools;
 
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.files.JournalFile;
-import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.VoterFiles;
+import io.holdfast.system.DurableFiles;
+import io.holdfast.system.WorkDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,12 +29,10 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ClusterDirectories implements Closeable {
   /** Of each partition. */
   public static final int COPIES = 3;
-  private static final FileAttribute<?> PRIVATE = PosixFilePermissions.asFileAttribute(
-      PosixFilePermissions.fromString("rwx------"));
 
   private final Path directory;
   private final Path unfinished;
-  private final JournalLock lock;
+  private final WorkDirectory work;
   private final String id = JournalFile.newId();
   private final List<String> hosts;
 
@@ -52,13 +48,9 @@ public final class ClusterDirectories implements Closeable {
         throw new BadJournal(dataOf(directory, host) + " exists already; choose an empty directory, or move it away");
       }
     }
-    unfinished = Files.createDirectories(directory.resolve("hosts.unfinished"), PRIVATE);
-    lock = JournalLock.take(unfinished);
-    try (Stream<Path> left = Files.list(unfinished)) { // by an interrupted import
-      for (Path old : left.filter(Files::isDirectory).toList()) {
-        LogFiles.deleteAll(old);
-      }
-    }
+    JournalBuilder.removeLegacy(directory.resolve("hosts.unfinished"));
+    work = WorkDirectory.in(DurableFiles.createPrivateDirectory(directory));
+    unfinished = work.path();
   }
 
   private static Path dataOf(Path parent, int host) {
@@ -80,7 +72,8 @@ public final class ClusterDirectories implements Closeable {
     Map<Path, List<Integer>> shares = new LinkedHashMap<>();
     for (int host = 0; host < hosts.size(); host++) {
       shares.put(dataOf(directory, host), new ArrayList<>());
-      JournalFile.alone(hosts.get(host), false).write(Files.createDirectories(journalOf(host), PRIVATE));
+      DurableFiles.createPrivateDirectory(dataOf(unfinished, host));
+      JournalFile.alone(hosts.get(host), false).write(DurableFiles.createPrivateDirectory(journalOf(host)));
     }
     int copies = Math.min(COPIES, hosts.size());
     for (int partition = 0; partition < partitions; partition++) {
@@ -92,10 +85,7 @@ public final class ClusterDirectories implements Closeable {
       }
     }
     LogFiles.syncAll(unfinished);
-    for (int host = 0; host < hosts.size(); host++) {
-      Files.move(dataOf(unfinished, host), dataOf(directory, host), StandardCopyOption.ATOMIC_MOVE);
-    }
-    LogFiles.sync(directory);
+    work.moveOut(IntStream.range(0, hosts.size()).mapToObj(host -> dataOf(unfinished, host)).toList(), directory);
     return shares;
   }
 
@@ -120,8 +110,6 @@ public final class ClusterDirectories implements Closeable {
   /** Deletes what is unfinished. */
   @Override
   public void close() throws IOException {
-    try (lock) {
-      LogFiles.deleteAll(unfinished);
-    }
+    work.close();
   }
 }

@@ -9,11 +9,11 @@ import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
@@ -46,7 +46,7 @@ public final class DividedJournal {
   public static void unite(Path directory) throws IOException {
     Path united = directory.resolveSibling(directory.getFileName() + ".united");
     if (!Files.exists(directory) && Files.exists(united)) { // interrupted between the two moves
-      Files.move(united, directory, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rename(united, directory);
     } else if (Files.exists(directory.resolve(JournalFile.NAME))) {
       JsonNode file = JournalFile.json(directory);
       if (JournalFile.logs(file) > 1) {
@@ -67,9 +67,8 @@ public final class DividedJournal {
         LogFiles.deleteAll(united); // of an interrupted attempt
       }
       write();
-      Files.move(directory, old, StandardCopyOption.ATOMIC_MOVE);
-      Files.move(united, directory, StandardCopyOption.ATOMIC_MOVE);
-      LogFiles.sync(directory.toAbsolutePath().getParent());
+      DurableFiles.rename(directory, old);
+      DurableFiles.rename(united, directory);
     }
     log.info("The journal has one log now. The old files are in {}; delete them when you do not need them", old);
   }

@@ -19,14 +19,14 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.write.VoterIds;
+import io.holdfast.system.DurableFiles;
+import io.holdfast.system.WorkDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,8 +35,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Creates a journal from a complete state: a snapshot and an empty log for each partition. The journal is built in
- * {@code journal.unfinished} and renamed when all of it is on the disk. So a host sees either the whole journal or
- * none.
+ * a {@link WorkDirectory} and renamed when all of it is on the disk. So a host sees either the whole journal or none.
  */
 @ApiStatus.Internal
 public final class JournalBuilder implements Closeable {
@@ -45,15 +44,15 @@ public final class JournalBuilder implements Closeable {
 
   private final Path directory;
   private final Path unfinished;
-  private final JournalLock lock;
+  private final WorkDirectory work;
   private final PartitionLayout layout;
   private final Log[] logs; // of the partitions
   private SnapshotFile.Output ofObject;
 
-  private JournalBuilder(Path directory, Path unfinished, JournalLock lock, PartitionLayout layout) {
+  private JournalBuilder(Path directory, WorkDirectory work, PartitionLayout layout) {
     this.directory = directory;
-    this.unfinished = unfinished;
-    this.lock = lock;
+    this.work = work;
+    unfinished = work.path().resolve("journal");
     this.layout = layout;
     logs = new Log[layout.count()];
   }
@@ -76,16 +75,12 @@ public final class JournalBuilder implements Closeable {
    * @param layout has the id of the cluster
    */
   public static JournalBuilder begin(Path directory, String node, long numbers, PartitionLayout layout) {
-    Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
     try {
       requireEmpty(directory);
-      Files.createDirectories(unfinished, PosixFilePermissions.asFileAttribute(
-          PosixFilePermissions.fromString("rwx------")));
-      JournalBuilder builder = new JournalBuilder(directory, unfinished, JournalLock.take(unfinished), layout);
+      removeLegacy(directory.resolveSibling(directory.getFileName() + ".unfinished"));
+      Path parent = DurableFiles.createPrivateDirectory(directory.toAbsolutePath().getParent());
+      JournalBuilder builder = new JournalBuilder(directory, WorkDirectory.in(parent), layout);
       try {
-        for (Path old : contents(unfinished)) { // left over from an interrupted import
-          LogFiles.deleteAll(old);
-        }
         builder.createLogs(node, numbers);
         return builder;
       } catch (IOException | RuntimeException e) {
@@ -93,12 +88,26 @@ public final class JournalBuilder implements Closeable {
         throw e;
       }
     } catch (IOException e) {
-      throw new BadJournal("cannot create a journal in " + unfinished + " (" + e + "); choose a data directory on a "
+      throw new BadJournal("cannot create a journal in " + directory + " (" + e + "); choose a data directory on a "
           + "writable disk", e);
     }
   }
 
+  /** Removes what an interrupted import of version 0.4 or earlier has left. */
+  static void removeLegacy(Path unfinished) throws IOException {
+    if (Files.isDirectory(unfinished)) {
+      JournalLock.take(unfinished).close(); // fails if that import still runs
+      LogFiles.deleteAll(unfinished);
+    }
+  }
+
+  /** A directory for other files that are needed until the journal is complete. */
+  public Path scratch() {
+    return work.path();
+  }
+
   private void createLogs(String node, long numbers) throws IOException {
+    JournalLock.take(DurableFiles.createPrivateDirectory(unfinished)).close(); // leaves the file that exports lock
     for (int partition = 0; partition < logs.length; partition++) {
       Path its = Files.createDirectories(PartitionFiles.of(unfinished, partition));
       String voter = voter(LogReplay.FOUNDER, partition);
@@ -175,32 +184,28 @@ public final class JournalBuilder implements Closeable {
       LogFiles.finishSnapshot(log.snapshot);
     }
     LogFiles.syncAll(unfinished);
-    lock.close();
     try {
       if (Files.isDirectory(directory)) {
         JournalLock.take(directory).close(); // fails if a host is starting here
         requireEmpty(directory);
         Files.delete(directory.resolve("lock"));
       }
-      Files.move(unfinished, directory, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rename(unfinished, directory);
     } catch (DirectoryNotEmptyException | FileAlreadyExistsException e) {
       throw new BadJournal("another process created a journal in " + directory + "; stop that host, and use another "
           + "data directory", e);
     }
-    LogFiles.sync(directory.toAbsolutePath().getParent());
   }
 
   /** Deletes an unfinished journal. */
   @Override
   public void close() throws IOException {
-    for (Log log : logs) {
-      if (log != null) {
-        log.out.close();
+    try (work) {
+      for (Log log : logs) {
+        if (log != null) {
+          log.out.close();
+        }
       }
-    }
-    if (Files.isDirectory(unfinished)) {
-      lock.close();
-      LogFiles.deleteAll(unfinished);
     }
   }
 }

@@ -8,6 +8,8 @@ import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.system.DurableFiles;
+import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,22 +101,19 @@ public final class JournalCut {
       number++;
     }
     Path copy = journal.directory().resolve("recovered-" + number);
-    try (Stream<Path> all = Files.walk(files.directory())) { // a directory comes before its contents
+    try (WorkDirectory work = WorkDirectory.in(journal.directory());
+        Stream<Path> all = Files.walk(files.directory())) { // a directory comes before its contents
       for (Path one : (Iterable<Path>) all::iterator) {
-        Path target = copy.resolve(files.directory().relativize(one).toString());
+        Path target = work.path().resolve(files.directory().relativize(one).toString());
         if (Files.isDirectory(one)) {
           Files.createDirectories(target);
         } else {
           Files.copy(one, target);
         }
       }
+      LogFiles.syncAll(work.path());
+      DurableFiles.rename(work.path(), copy);
     }
-    try (Stream<Path> all = Files.walk(copy)) {
-      for (Path one : (Iterable<Path>) all::iterator) {
-        LogFiles.sync(one);
-      }
-    }
-    LogFiles.sync(journal.directory());
     return copy;
   }
 
@@ -145,9 +144,8 @@ public final class JournalCut {
     }
     Path open = segment.isOpen() ? segment.path()
         : segment.path().resolveSibling(SegmentFile.openName(segment.first()));
-    Files.move(segment.path(), open); // its name no longer says where it ends
+    DurableFiles.rename(segment.path(), open); // its name no longer says where it ends
     LogFiles.truncate(open, end[0]);
-    LogFiles.sync(open.getParent());
   }
 
   // ---------------------------------------------------------------- what is lost
