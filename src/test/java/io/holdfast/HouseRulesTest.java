@@ -140,4 +140,36 @@ class HouseRulesTest {
         .map(file -> file.getFileName().toString()).filter(name -> !name.equals("package-info.java")))
         .hasSizeGreaterThan(100).doesNotHaveDuplicates();
   }
+
+  /** The classes of the product, without the demo, whose code matches. Comments do not count. */
+  private static List<String> classesWith(String pattern) throws IOException {
+    Predicate<String> matches = Pattern.compile(pattern).asPredicate();
+    return linesThat(line -> !line.matches(" */?[*/].*") && matches.test(line)).stream()
+        .filter(place -> place.startsWith("src/main/") && !place.contains("/demo/"))
+        .map(place -> place.replaceAll(".*/|\\..*", "")).distinct().toList();
+  }
+
+  @Test
+  void onlyCodeOfUsersRunsOnThePoolsOfVertx() throws IOException {
+    assertThat(classesWith("executeBlocking\\w*\\(|::executeBlocking|blockingHandler\\(|\\.fileSystem\\(\\)"
+        + "|[wW]orkerPool\\(\\)|commonPool\\(|parallelStream\\(")).as("use OwnThreads")
+        .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ObjectDeployment", "ObjectVerticle");
+  }
+
+  /** The log forces its segments itself. A checkpoint is only a cache, and has checksums. */
+  @Test
+  void filesGetTheirNamesFromDurableFiles() throws IOException {
+    assertThat(classesWith("\\bFiles\\.move\\(|\\.renameTo\\(|asFileAttribute\\(")).as("use DurableFiles")
+        .isSubsetOf("DurableFiles", "WorkDirectory", "SegmentWriter", "Checkpoints");
+  }
+
+  @Test
+  void onlyDraftsAndScratchFilesAreWrittenInPlace() throws IOException {
+    assertThat(classesWith("^(?!.*\\bdraft\\b).*(\\bFiles\\.(write\\w*|copy|newOutputStream|newBufferedWriter)\\("
+        + "|new File(OutputStream|Writer)\\(|OpenOption\\.CREATE)")).as("write a draft, and give it to DurableFiles")
+        .isSubsetOf("DurableFiles", "WorkDirectory", "Rehearsal",
+            "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", // the log has rules of its own
+            "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", // caches
+            "JournalDownload", "ExportRuns", "JournalCut", "ClusterDirectories", "WorkerCommand"); // in a WorkDirectory
+  }
 }

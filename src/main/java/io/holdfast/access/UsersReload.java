@@ -1,5 +1,7 @@
 package io.holdfast.access;
 
+import io.holdfast.system.DurableFiles;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +60,7 @@ public final class UsersReload {
       return;
     }
     looking = true;
-    vertx.executeBlocking(() -> {
+    OwnThreads.HOST.run(vertx, () -> {
       readIfChanged();
       return null;
     }).onComplete(done -> looking = false);
@@ -84,7 +86,7 @@ public final class UsersReload {
   private static Object stamp(Path file) {
     try {
       Map<String, Object> basic = Files.readAttributes(file, "lastModifiedTime,size,fileKey");
-      Map<String, Object> mode = file.getFileSystem().supportedFileAttributeViews().contains("posix")
+      Map<String, Object> mode = DurableFiles.isPosix(file)
           ? Files.readAttributes(file, "posix:permissions,owner,group") : Map.of();
       return Map.of("mode", mode, "time", basic.get("lastModifiedTime"), "size", basic.get("size"),
           "key", String.valueOf(basic.get("fileKey")));

@@ -9,6 +9,7 @@ import io.holdfast.model.StateOutline;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -115,10 +116,11 @@ public final class StateSearch {
         : Future.future(over -> loop.run(() -> loop.after(pauseMs, over::complete)));
   }
 
-  /** The pages of all searches of a host take turns, so they use one processor at most. A kit has no threads. */
+  /** A kit has no threads. */
   private <T> Future<T> offLoop(Supplier<T> task) {
     ContextInternal context = table.firstLoop().context();
-    return context == null ? Future.succeededFuture().map(now -> task.get()) : context.executeBlocking(task::get, true);
+    return context == null ? Future.succeededFuture().map(now -> task.get())
+        : OwnThreads.SEARCH.run(context, task::get);
   }
 
   private List<ActorCell> cellsInHeap() {

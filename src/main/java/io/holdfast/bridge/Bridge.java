@@ -3,6 +3,7 @@ package io.holdfast.bridge;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.object.Clock;
+import io.holdfast.system.StopSteps;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.ConnectionLimiter;
 import io.netty.util.concurrent.EventExecutor;
@@ -121,9 +122,8 @@ public final class Bridge {
    * all connections close within 5 s. The host keeps running.
    */
   public Future<Void> stop() {
-    leaveMetrics.run();
-    setup.host().ports().remove("bridge", port());
-    List<Future<Void>> stopped = listeners.stream().map(BridgeListener::stop).toList();
-    return Future.join(stopped).transform(done -> setup.host().vertx().undeploy(deployment));
+    return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("bridge", port()))
+        .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
+        .await(() -> setup.host().vertx().undeploy(deployment)).done();
   }
 }

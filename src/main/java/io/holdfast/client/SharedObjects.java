@@ -18,6 +18,8 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
 import io.holdfast.types.SharedQueue;
@@ -167,7 +169,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * @param keyFile the file with the host's shared key: {@code holdfast serve} writes it to {@code data/authkey}
    */
   public static Future<SharedObjects> connect(Vertx vertx, String address, Path keyFile) {
-    return CallFutures.of(vertx.executeBlocking(() -> BridgeAddress.of(address, keyFile), false))
+    return CallFutures.of(OwnThreads.HOST.run(vertx, () -> BridgeAddress.of(address, keyFile)))
         .recover(e -> Future.failedFuture(new BadArguments(e.getMessage())))
         .compose(parsed -> connect(vertx, parsed));
   }
@@ -627,9 +629,8 @@ public final class SharedObjects implements ProxiesWithOptions {
    * ends its watches. Later calls fail with {@code Unavailable}. The host and the Vert.x instance stay open.
    */
   public Future<Void> close() {
-    List.copyOf(watches).forEach(Watch::close);
-    states.close();
-    return path.close();
+    Future<Void> unwatched = new StopSteps().runEach(List.copyOf(watches), Watch::close).run(states::close).done();
+    return path.close().compose(closed -> unwatched); // the future of the path, because it has the caller's context
   }
 
   /**

@@ -53,6 +53,8 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.History;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
@@ -303,10 +305,10 @@ public final class Host implements Shareable {
   private Future<?> collectGarbage() {
     Future<?> unloaded = actors.onEach(ActorTable::unloadAll);
     Future<?> relieved = Future.join(unloaded, relieve(false));
-    return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> vertx.executeBlocking(() -> {
+    return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> OwnThreads.HOST.run(vertx, () -> {
       System.gc();
       return null;
-    }, false)).onComplete(done -> {
+    })).onComplete(done -> {
       Runtime jvm = Runtime.getRuntime();
       if (jvm.totalMemory() - jvm.freeMemory() > jvm.maxMemory() / 100 * LIVE_PERCENT) {
         relieve(true);
@@ -394,7 +396,7 @@ public final class Host implements Shareable {
 
   private static <T> Future<T> offEventLoop(Vertx vertx, Callable<T> task) {
     if (Context.isOnEventLoopThread()) {
-      return vertx.executeBlocking(task, false);
+      return OwnThreads.HOST.run(vertx, task);
     }
     try {
       return Future.succeededFuture(task.call());
@@ -590,7 +592,7 @@ public final class Host implements Shareable {
     long nowMs = clock.nowMs();
     Future<Void> checkpoint = nextCheckpointMs.getAndSet(nowMs + LONGEST_HAND_OVER_MS) > nowMs
         ? Future.succeededFuture() : partitions.checkpoint();
-    return checkpoint.compose(written -> directory.handOver());
+    return new StopSteps().await(() -> checkpoint).await(directory::handOver).done();
   }
 
   /**
@@ -851,16 +853,22 @@ public final class Host implements Shareable {
   }
 
   private Future<Void> end() {
-    chores.forEach(Clock.Timer::stop);
-    stopWatchingClasses.run();
-    ledgers.sweep(); // the journal learns what clients have confirmed since the last one
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
-    return clock.atMost(LONGEST_HAND_OVER_MS, handOver()).eventually(() -> { // else the others elect one
-      router.close();
-      return address.close();
-    }).eventually(() -> actors.end(reason)).eventually(() -> objects.end(reason)).eventually(journal::close)
-        .compose(ended -> directory.close()).eventually(partitions::close)
-        .onComplete(done -> ((VertxInternal) vertx).removeCloseHook(closeHook));
+    return new StopSteps()
+        .runEach(chores, Clock.Timer::stop)
+        .run(stopWatchingClasses)
+        .run(ledgers::sweep) // the journal learns what clients have confirmed since the last one
+        .await(() -> clock.atMost(LONGEST_HAND_OVER_MS, handOver())) // else the others elect one
+        .run(router::close)
+        .await(address::close)
+        .await(() -> actors.end(reason))
+        .await(() -> objects.end(reason))
+        .await(journal::close)
+        .await(directory::close)
+        .await(partitions::close)
+        .run(() -> ((VertxInternal) vertx).removeCloseHook(closeHook))
+        .done().onFailure(e -> log.warn("A step of the host's stop has failed; all other steps were taken: {}",
+            e.toString())).otherwiseEmpty();
   }
 }

@@ -7,6 +7,8 @@ import io.holdfast.error.MissingDependency;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.model.Arguments;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
 import io.holdfast.wire.ConnectionLimiter;
 import io.holdfast.wire.VanishedPeers;
 import io.vertx.core.Future;
@@ -108,7 +110,7 @@ public final class HttpEntrance {
       return Future.failedFuture(e);
     }
     HttpOptions own = new HttpOptions(options);
-    return host.vertx().executeBlocking(() -> {
+    return OwnThreads.HOST.run(host.vertx(), () -> {
       own.refusal().ifPresent(why -> {
         throw new IllegalArgumentException(why);
       });
@@ -228,7 +230,7 @@ public final class HttpEntrance {
   }
 
   private void describe(RoutingContext request) {
-    request.vertx().executeBlocking(() -> OpenApi.of(host.types()).toBuffer(), false)
+    OwnThreads.HOST.run(request.vertx(), () -> OpenApi.of(host.types()).toBuffer())
         .onSuccess(page -> HttpAnswers.json(request, 200, page)).onFailure(request::fail);
   }
 
@@ -238,7 +240,7 @@ public final class HttpEntrance {
   }
 
   private void showMetrics(RoutingContext request) {
-    request.vertx().executeBlocking(this::metrics, false).compose(MetricsPage::text)
+    OwnThreads.HOST.run(request.vertx(), this::metrics).compose(MetricsPage::text)
         .onSuccess(text -> request.response().putHeader(HttpHeaders.CONTENT_TYPE, MetricsPage.FORMAT).end(text))
         .onFailure(e -> request.fail(e instanceof NoClassDefFoundError ? new Unavailable("this application has no "
             + "micrometer-registry-prometheus; add it, or bind host.metrics() to a registry of your own") : e));
@@ -327,15 +329,15 @@ public final class HttpEntrance {
 
   /** Stops accepting connections, cancels waiting calls and signs everybody out. The host keeps running. */
   public Future<Void> stop() {
-    beginStop();
-    host.vertx().cancelTimer(sweep);
-    leaveMetrics.run();
-    signIns.close();
-    synchronized (this) {
-      if (metrics != null) {
-        metrics.close();
-      }
+    return new StopSteps().run(this::beginStop).run(() -> host.vertx().cancelTimer(sweep)).run(leaveMetrics)
+        .run(signIns::close).run(this::closeMetrics)
+        .await(() -> server == null ? Future.succeededFuture() : server.shutdown(CLOSE_MS, TimeUnit.MILLISECONDS))
+        .done();
+  }
+
+  private synchronized void closeMetrics() {
+    if (metrics != null) {
+      metrics.close();
     }
-    return server == null ? Future.succeededFuture() : server.shutdown(CLOSE_MS, TimeUnit.MILLISECONDS);
   }
 }

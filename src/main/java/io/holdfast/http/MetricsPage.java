@@ -6,6 +6,7 @@ import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.overview.Who;
+import io.holdfast.system.OwnThreads;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
@@ -115,7 +116,7 @@ final class MetricsPage implements AutoCloseable {
   /** The present values. */
   Future<String> text() {
     return Future.join(host.overview().onSuccess(now -> overview = now), objects.update()).transform(looked ->
-        host.vertx().executeBlocking(this::scrape, false));
+        OwnThreads.HOST.run(host.vertx(), this::scrape));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -47,7 +48,7 @@ final class ObjectMetrics {
   Future<Void> update() {
     List<Row<?>> counts = new CopyOnWriteArrayList<>();
     List<Row<?>> holds = new CopyOnWriteArrayList<>();
-    return host.vertx().executeBlocking(this::names, false)
+    return OwnThreads.HOST.run(host.vertx(), this::names)
         .compose(names -> Future.join(names.stream().map(name -> look(name, counts, holds)).toList()))
         .otherwiseEmpty().map(done -> {
           items.register(counts, true);

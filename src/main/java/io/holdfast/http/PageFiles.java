@@ -1,5 +1,6 @@
 package io.holdfast.http;
 
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -46,7 +47,7 @@ final class PageFiles implements Handler<RoutingContext> {
       request.next();
     } else {
       Future<Loaded> file = loaded.containsKey(path) ? Future.succeededFuture(loaded.get(path))
-          : request.vertx().executeBlocking(() -> load(path, TYPES.get(name.group(1))), false);
+          : OwnThreads.HOST.run(request.vertx(), () -> load(path, TYPES.get(name.group(1))));
       file.onSuccess(found -> send(request, path, found)).onFailure(request::fail);
     }
   }

@@ -4,6 +4,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.object.Clock;
 import io.holdfast.pickle.Seal;
+import io.holdfast.system.StopSteps;
 import io.holdfast.wire.ConnectionLimiter;
 import io.holdfast.wire.MutualChallenge;
 import io.netty.channel.EventLoop;
@@ -133,13 +134,9 @@ public final class PythonEntrance {
 
   /** Closes all connections and accepts no more. The host keeps running. */
   public Future<Void> stop() {
-    leaveMetrics.run();
-    setup.host().ports().remove("python", port());
-    leaveShortages.run();
-    leaveNeeds.run();
-    setup.host().vertx().cancelTimer(sweeping);
-    setup.host().vertx().cancelTimer(keeping);
-    List<Future<Void>> stopped = listeners.stream().map(PythonListener::stop).toList();
-    return Future.join(stopped).transform(done -> setup.host().vertx().undeploy(deployment));
+    return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("python", port()))
+        .run(leaveShortages).run(leaveNeeds).runEach(List.of(sweeping, keeping), setup.host().vertx()::cancelTimer)
+        .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
+        .await(() -> setup.host().vertx().undeploy(deployment)).done();
   }
 }

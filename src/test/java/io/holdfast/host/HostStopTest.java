@@ -7,6 +7,8 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
@@ -19,9 +21,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -211,5 +215,25 @@ class HostStopTest {
     protected Stream<Fact> snapshot() {
       return Stream.empty();
     }
+  }
+
+  @Test
+  void aJournalThatThrowsDoesNotCutTheStopShort() throws Exception {
+    Journal memory = new MemoryJournal();
+    List<String> called = new CopyOnWriteArrayList<>();
+    Journal journal = (Journal) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Journal.class},
+        (proxy, method, arguments) -> {
+          called.add(method.getName());
+          if (method.getName().equals("checkpoint")) {
+            throw new IllegalStateException("a defect");
+          }
+          return method.invoke(memory, arguments);
+        });
+    Host host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
+    SharedQueue<Value> queue = await(SharedObjects.connect(vertx)).queue("queue");
+    await(queue.size());
+    await(host.stop());
+    assertThat(called).containsSubsequence("checkpoint", "close");
+    assertThat(host.size()).isZero();
   }
 }

@@ -48,6 +48,8 @@ import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.netty.channel.unix.Errors;
@@ -258,7 +260,8 @@ final class Server {
       String now = progress.or(() -> Host.of(vertx).flatMap(Host::clusterStatus).map(joined::awaited)).orElse(before);
       if (!now.equals(before)) {
         terminal.say(now);
-        progress.ifPresent(status -> vertx.executeBlocking(Executors.callable(() -> systemd.tellProgress(status))));
+        progress.ifPresent(status -> OwnThreads.HOST.run(vertx,
+            Executors.callable(() -> systemd.tellProgress(status))));
       }
       vertx.setTimer(TELL_EVERY_MS, timer -> tellAwaited(joined, starting, now));
     }
@@ -532,13 +535,13 @@ final class Server {
         all.putIfAbsent(declaration, deployed);
       }
     });
-    return vertx.executeBlocking(this::useLimits, false) // new objects may need a higher one
+    return OwnThreads.HOST.run(vertx, this::useLimits) // new objects may need a higher one
         .compose(limited -> makeObjects(all)).onSuccess(made -> declared = all)
         .compose(made -> bridge == null ? Future.succeededFuture() : bridge.renewTls(bridgeOptions(bridgeAt.get())))
         .compose(renewed -> http == null ? Future.succeededFuture() : http.renewTls(httpOptions(httpAt.get())))
         .recover(failure -> {
           settings = before;
-          return vertx.executeBlocking(this::useLimits, false).transform(undone -> Future.failedFuture(failure));
+          return OwnThreads.HOST.run(vertx, this::useLimits).transform(undone -> Future.failedFuture(failure));
         });
   }
 
@@ -561,17 +564,19 @@ final class Server {
 
   /** Refuses new calls, fails waiting ones and closes the connections. */
   private Future<Void> stop() {
-    users.ifPresent(UsersReload::stop);
-    if (http != null) {
-      http.beginStop();
-    }
-    Future<Void> moved = host == null ? Future.succeededFuture() : host.handOver();
-    return moved.otherwiseEmpty()
-        .eventually(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),
+    return new StopSteps()
+        .run(() -> users.ifPresent(UsersReload::stop))
+        .runEach(ifStarted(http), HttpEntrance::beginStop)
+        .awaitAll(ifStarted(host), leader -> leader.handOver().otherwiseEmpty()) // else the others elect a leader
+        .await(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),
             python == null ? Future.succeededFuture() : python.stop()))
-        .eventually(() -> host == null ? Future.succeededFuture() : host.stop())
-        .eventually(() -> http == null ? Future.succeededFuture() : http.stop())
-        .eventually(() -> vertx == null ? Future.succeededFuture() : vertx.close())
-        .mapEmpty();
+        .awaitAll(ifStarted(host), Host::stop)
+        .awaitAll(ifStarted(http), HttpEntrance::stop)
+        .awaitAll(ifStarted(vertx), Vertx::close)
+        .done();
+  }
+
+  private static <T> List<T> ifStarted(T part) {
+    return part == null ? List.of() : List.of(part);
   }
 }

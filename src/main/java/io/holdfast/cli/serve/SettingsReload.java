@@ -5,6 +5,7 @@ import io.holdfast.cli.settings.Setting;
 import io.holdfast.cli.settings.Settings;
 import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.EnumSet;
@@ -51,7 +52,7 @@ final class SettingsReload {
 
   /** Callable from any thread. Two runs do not overlap. @return the changed settings that need a restart */
   synchronized Future<List<String>> run() {
-    Future<List<String>> next = latest.transform(over -> vertx.executeBlocking(this::read, false))
+    Future<List<String>> next = latest.transform(over -> OwnThreads.HOST.run(vertx, this::read))
         .compose(applied -> applied).onSuccess(waiting -> log.info("the settings were read again and apply"))
         .recover(wrong -> {
           String why = "the settings were read again and cannot be used: " + wrong.getMessage();

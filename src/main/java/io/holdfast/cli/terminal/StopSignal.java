@@ -22,7 +22,7 @@ public final class StopSignal {
   /** Runs the action on a signal. The process exits with 0 a few seconds later at most, whatever the action does. */
   public static void on(Runnable action) {
     onEach(() -> {
-      CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS, Runnable::run)
           .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
       action.run();
     });

@@ -22,6 +22,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -213,13 +214,17 @@ public final class ClusterDirectory implements Directory {
 
   @Override
   public Future<Void> close() {
-    return clock.ask(() -> {
-      cores.all().forEach(core -> core.leadership.stop());
-      atStop.forEach(Runnable::run);
-      ready.tryFail(new Unavailable("this host has left the cluster"));
-      cores.all().forEach(core -> core.forwarder.retry());
-      return peers.sayGoodbye();
-    }).compose(heard -> members.close()).compose(deaf -> link.close());
+    return new StopSteps().await(() -> clock.ask(this::resign)).await(members::close).await(link::close).done();
+  }
+
+  private Future<Void> resign() {
+    return new StopSteps()
+        .runEach(cores.all(), core -> core.leadership.stop())
+        .runEach(atStop, Runnable::run)
+        .run(() -> ready.tryFail(new Unavailable("this host has left the cluster")))
+        .runEach(cores.all(), core -> core.forwarder.retry())
+        .await(peers::sayGoodbye)
+        .done();
   }
 
   // ---------------------------------------------------------------- events

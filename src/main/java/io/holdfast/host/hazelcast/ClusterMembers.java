@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.cluster.Membership;
 import io.holdfast.host.cluster.NodeTraits;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class ClusterMembers implements Membership {
         changed.run();
       }
     };
-    return vertx.executeBlocking(() -> {
+    return OwnThreads.HAZELCAST.run(vertx, () -> {
       listening = hazelcast.getCluster().addMembershipListener(listener);
       refresh(); // some may have come before it listened
       return null;
@@ -75,8 +76,8 @@ public final class ClusterMembers implements Membership {
 
   @Override
   public Future<Void> close() {
-    return vertx.executeBlocking(() -> listening != null && hazelcast.getCluster().removeMembershipListener(listening))
-        .mapEmpty();
+    return OwnThreads.HAZELCAST.run(vertx,
+        () -> listening != null && hazelcast.getCluster().removeMembershipListener(listening)).mapEmpty();
   }
 
   @Override

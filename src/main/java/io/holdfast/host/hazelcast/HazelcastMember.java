@@ -6,6 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.ClusterOptions;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -120,7 +121,7 @@ public final class HazelcastMember extends HazelcastClusterManager {
     if (!isLate) {
       begin();
     }
-    (isLate ? Future.succeededFuture() : joined.future()).compose(now -> vertx.<Void>executeBlocking(() -> {
+    (isLate ? Future.succeededFuture() : joined.future()).compose(now -> OwnThreads.HOST.<Void>run(vertx, () -> {
       if (isLate) {
         holdPort();
       }

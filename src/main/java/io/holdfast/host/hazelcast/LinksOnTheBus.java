@@ -7,6 +7,7 @@ import io.holdfast.host.link.BusTransport;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
@@ -40,6 +41,7 @@ final class LinksOnTheBus extends HazelcastClusterManager {
   private final Map<String, NodeInfo> met = new LinkedHashMap<>(); // by their ids; guarded by itself
   private final Map<String, Future<Void>> awaited = new ConcurrentHashMap<>(); // timers of members without a link
   private Vertx vertx;
+  private ManagerThreads threads;
   private RegistrationListener bus;
 
   LinksOnTheBus(HazelcastInstance member, int mostNodes) {
@@ -59,7 +61,33 @@ final class LinksOnTheBus extends HazelcastClusterManager {
   @Override
   public void init(Vertx own) {
     vertx = own;
+    threads = new ManagerThreads((VertxInternal) own);
     super.init(own);
+  }
+
+  @Override
+  public void join(Completable<Void> promise) {
+    threads.<Void>ask(super::join).onComplete(promise);
+  }
+
+  @Override
+  public void leave(Completable<Void> promise) {
+    threads.<Void>ask(super::leave).onComplete(promise);
+  }
+
+  @Override
+  public void setNodeInfo(NodeInfo place, Completable<Void> promise) {
+    threads.<Void>ask(written -> super.setNodeInfo(place, written)).onComplete(promise);
+  }
+
+  @Override
+  public void addRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
+    threads.change(done -> super.addRegistration(address, registration, done)).onComplete(promise);
+  }
+
+  @Override
+  public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> promise) {
+    threads.change(done -> super.removeRegistration(address, registration, done)).onComplete(promise);
   }
 
   @Override
@@ -89,7 +117,7 @@ final class LinksOnTheBus extends HazelcastClusterManager {
   @Override
   public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
     if (!address.startsWith(LINK)) {
-      super.getRegistrations(address, promise);
+      threads.<List<RegistrationInfo>>ask(asked -> super.getRegistrations(address, asked)).onComplete(promise);
       return;
     }
     String node = address.substring(LINK.length());
@@ -98,10 +126,10 @@ final class LinksOnTheBus extends HazelcastClusterManager {
       promise.succeed(link);
       return;
     }
-    orAnnounced(node, announced -> link, Future.<List<RegistrationInfo>>future(asked ->
+    orAnnounced(node, announced -> link, threads.<List<RegistrationInfo>>ask(asked ->
         super.getRegistrations(address, asked))
         .compose(found -> found.isEmpty() && !isOverdue(node) ? Future.succeededFuture(found)
-            : Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)).map(place -> {
+            : threads.<NodeInfo>ask(asked -> super.getNodeInfo(node, asked)).map(place -> {
               remember(node, place).forEach(gone ->
                   bus.registrationsUpdated(new RegistrationUpdateEvent(LINK + gone, List.of())));
               return link;
@@ -136,7 +164,7 @@ final class LinksOnTheBus extends HazelcastClusterManager {
   public void getNodeInfo(String node, Completable<NodeInfo> promise) {
     NodeInfo place = known(node);
     if (place == null) {
-      orAnnounced(node, announced -> announced, Future.<NodeInfo>future(asked -> super.getNodeInfo(node, asked)))
+      orAnnounced(node, announced -> announced, threads.<NodeInfo>ask(asked -> super.getNodeInfo(node, asked)))
           .onComplete(promise);
     } else { // not at once: the event bus queues its message after this call, and must before the connection fails
       vertx.runOnContext(queued -> promise.succeed(place));

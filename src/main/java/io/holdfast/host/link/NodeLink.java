@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
+import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.vertx.core.Future;
@@ -108,11 +109,8 @@ public final class NodeLink {
   public Future<Void> close() {
     checks.stop();
     closed = true;
-    return clock.ask(() -> {
-      nodes.values().forEach(remote -> remote.left("this node"));
-      nodes.clear();
-      return transport.close();
-    });
+    return clock.ask(() -> new StopSteps().runEach(nodes.values(), remote -> remote.left("this node"))
+        .run(nodes::clear).await(transport::close).done());
   }
 
   // ---------------------------------------------------------------- asking others

@@ -29,6 +29,7 @@ import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.OverviewBuilder;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
@@ -180,14 +181,14 @@ public final class HostOverview {
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
   private <T> Future<T> onWorker(Callable<T> code) {
     Promise<T> done = Promise.promise();
-    vertx.executeBlocking(() -> {
+    OwnThreads.HOST.run(vertx, () -> {
       try {
         done.complete(code.call());
       } catch (Exception e) {
         done.fail(e);
       }
       return null;
-    }, false).onFailure(done::tryFail); // Vert.x is closing
+    }).onFailure(done::tryFail);
     return done.future();
   }
 

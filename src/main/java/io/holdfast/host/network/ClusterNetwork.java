@@ -13,6 +13,8 @@ import io.holdfast.host.link.Transport;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.write.ReplicatedLog.Note;
 import io.holdfast.object.Clock;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -112,7 +114,7 @@ public final class ClusterNetwork implements Transport {
         journal == null ? "" : journal.host() + ":" + journal.port(), journal == null ? "" : journal.id(),
         NodeTraits.of(options));
     return new Links(clock, clock::nowMs, own, new LinkSocket.Tls(options.getIdentity().sslContext(),
-        clock.vertx.internalWorkerPool().executor()), places, MOST_BYTES, new Events());
+        OwnThreads.HOST.executor()), places, MOST_BYTES, new Events());
   }
 
   private void open(Links made) {
@@ -201,9 +203,9 @@ public final class ClusterNetwork implements Transport {
   @Override
   public Future<Void> close() {
     isClosed = true;
-    ticker.stop();
-    Optional.ofNullable(links).ifPresent(Links::close);
-    return onBusThread(bus::close).eventually(() -> members == null ? Future.succeededFuture() : members.close());
+    return new StopSteps().run(() -> ticker.stop()).run(() -> Optional.ofNullable(links).ifPresent(Links::close))
+        .await(() -> onBusThread(bus::close))
+        .await(() -> members == null ? Future.succeededFuture() : members.close().otherwiseEmpty()).done();
   }
 
   private final class Events implements Links.LinkEvents {

@@ -1,6 +1,7 @@
 package io.holdfast.host.network;
 
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.system.OwnThreads;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -82,6 +83,6 @@ public final class CoreThread implements Scheduler, Shareable {
 
   /** Runs the task on a worker thread, and gives its outcome on this one. */
   <T> Future<T> blocking(Callable<T> task) {
-    return here(vertx.executeBlocking(task, false));
+    return here(OwnThreads.LOOKUP.run(vertx, task));
   }
 }

@@ -29,6 +29,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.QuotaAccount;
+import io.holdfast.system.StopSteps;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -88,8 +89,7 @@ public final class ReplayedState {
 
   /** Deletes what it has on disk. */
   public Future<Void> close() {
-    restored.values().forEach(RestoredObject::discard);
-    return actors.close();
+    return new StopSteps().runEach(restored.values(), RestoredObject::discard).await(actors::close).done();
   }
 
   ReplayedActors actors() {

@@ -16,12 +16,20 @@ import com.hazelcast.spi.impl.operationservice.PartitionTaskFactory;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.HungDatabase;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Counter;
@@ -31,6 +39,7 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -40,6 +49,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** How a node joins Hazelcast, where its event bus listens, and how that reaches the links of other nodes. */
 @ReleaseTest
@@ -325,6 +335,30 @@ class HazelcastMemberTest {
       assertThatThrownBy(() -> join(at(crowded).setEventBusPort(other.getLocalPort()), new VertxOptions()))
           .isInstanceOf(IllegalStateException.class).hasMessageContainingAll("the event bus", "in use");
       assertThat(discovery(join(at(crowded), new VertxOptions())).getNodeInfo().port()).isNotEqualTo(crowded + 330);
+    }
+  }
+
+  @Test
+  void aHostJoinsWorksAndStopsWhileTheApplicationOccupiesAllWorkerThreads(@TempDir Path data) throws Exception {
+    ClusterOptions options = at(freePort());
+    Vertx vertx = await(Cluster.start(options, new VertxOptions()), "a node");
+    started.add(vertx);
+    try (HungDatabase database = new HungDatabase()) {
+      for (int thread = 0; thread < VertxOptions.DEFAULT_WORKER_POOL_SIZE; thread++) {
+        vertx.executeBlocking(database::query, false);
+      }
+      database.awaitFullPool();
+      Cluster.joinEventBus(vertx);
+      await(((HazelcastMember) discovery(vertx)).joined(), "the join");
+      ClusterJournal journal = ClusterJournal.open(new JournalOptions(data),
+          DiskJournal.Surroundings.of(data, Runnable::run, progress -> { }), "127.0.0.1", options.getIdentity());
+      Host host = await(Host.start(vertx, new HostOptions().setJournal(journal).setExpectedVoters(1)), "a host");
+      await(host.create("dict", "prices", DictValue.of()), "an object");
+      MessageConsumer<String> echo = vertx.eventBus().consumer("echo", message -> message.reply(message.body()));
+      await(echo.completion(), "a registration");
+      assertThat(await(vertx.eventBus().request("echo", "hello"), "an answer").body()).isEqualTo("hello");
+      await(echo.unregister(), "its end");
+      await(vertx.close(), "the stop");
     }
   }
 }
