@@ -94,7 +94,7 @@ public final class HoldfastCommand {
         .setCaseInsensitiveEnumValuesAllowed(true).setToggleBooleanFlags(false);
     CommandLine.ParseResult parsed;
     try {
-      parsed = line.parseArgs(arguments);
+      parsed = line.setExpandAtFiles(false).parseArgs(OptionFiles.expand(terminal, line.getCommandSpec(), arguments));
     } catch (CommandLine.ParameterException e) {
       return Future.succeededFuture(usage(terminal, e.getCommandLine(), e));
     }

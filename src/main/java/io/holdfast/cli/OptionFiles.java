@@ -1,0 +1,139 @@
+package io.holdfast.cli;
+
+import io.holdfast.cli.serve.ServeCommand;
+import io.holdfast.cli.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StreamTokenizer;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Replaces {@code @FILE} on a command line with the words in that file. Picocli would do that everywhere, and so store
+ * the file {@code ann} for {@code put @ann}. Here, a name or a value stays as it is, unless the file holds options of
+ * the command, or the command would lack an argument.
+ */
+final class OptionFiles {
+  private static final int MOST_BYTES = 16 << 20;
+  /** The labels of the options whose values are settings. The value of any other option is a name or data. */
+  private static final Set<String> SETTINGS = Set.of("FILE", "DIR", "HOST:PORT", "N", "SECONDS", "INDEX");
+  private static final Set<String> OF_CLASSES = Set.of("--classpath", "--deploy", "--create");
+
+  private final Terminal terminal;
+  private final Deque<String> rest;
+  private final Set<String> expanded = new HashSet<>(); // a file may name itself
+  private CommandSpec command;
+  private OptionSpec awaitsValue; // null unless the word before was an option that takes one
+  private boolean optionsHaveEnded;
+  private int positionals;
+
+  private OptionFiles(Terminal terminal, CommandSpec command, String[] arguments) {
+    this.terminal = terminal;
+    this.command = command;
+    rest = new ArrayDeque<>(List.of(arguments));
+  }
+
+  /** The arguments, with the words of each file of options in its place. */
+  static String[] expand(Terminal terminal, CommandSpec root, String... arguments) {
+    return new OptionFiles(terminal, root, arguments).words().toArray(String[]::new);
+  }
+
+  private List<String> words() {
+    List<String> words = new ArrayList<>();
+    while (!rest.isEmpty()) {
+      String word = rest.pop();
+      Optional<List<String>> inFile = word.matches("@[^@].*") ? wordsFor(word.substring(1)) : Optional.empty();
+      if (inFile.isEmpty()) {
+        words.add(word.startsWith("@@") ? word.substring(1) : word);
+        pass(word);
+      } else if (expanded.add(word + " " + awaitsValue)) {
+        new ArrayDeque<>(inFile.get()).descendingIterator().forEachRemaining(rest::push);
+      }
+    }
+    return words;
+  }
+
+  /** Notes what the next word will be. */
+  private void pass(String word) {
+    if (awaitsValue != null) {
+      awaitsValue = null;
+    } else if (command.subcommands().containsKey(word)) {
+      command = command.subcommands().get(word).getCommandSpec();
+    } else if (word.equals("--")) {
+      optionsHaveEnded = true;
+    } else if (!isOption(word)) {
+      positionals++;
+    } else if (takesValue(word)) {
+      awaitsValue = command.optionsMap().get(word);
+    }
+  }
+
+  /** Empty if the word is data. */
+  private Optional<List<String>> wordsFor(String file) {
+    if (optionsHaveEnded) {
+      return Optional.empty();
+    } else if (awaitsValue != null) {
+      return SETTINGS.contains(awaitsValue.paramLabel()) || OF_CLASSES.contains(awaitsValue.longestName())
+          || command.userObject() instanceof ServeCommand ? read(file) : Optional.empty();
+    }
+    int given = positionals + 1 + laterPositionals();
+    boolean fits = command.positionalParameters().stream().anyMatch(one -> one.index().contains(given - 1))
+        && given >= command.positionalParameters().stream().mapToInt(one -> one.arity().min()).sum();
+    return read(file).filter(words -> !fits || holdsOptions(words, given));
+  }
+
+  /** In place of the first argument, a file may have that argument before its options, or have no options for now. */
+  private boolean holdsOptions(List<String> words, int given) {
+    return words.isEmpty() ? positionals == 0
+        : given == 1 ? words.stream().anyMatch(this::isOption) : isOption(words.get(0));
+  }
+
+  private int laterPositionals() {
+    return rest.stream().mapToInt(word -> takesValue(word) ? -1 : isOption(word) || word.equals("--") ? 0 : 1).sum();
+  }
+
+  private boolean isOption(String word) {
+    return command.optionsMap().containsKey(word.split("=", 2)[0]);
+  }
+
+  private boolean takesValue(String word) {
+    return command.optionsMap().containsKey(word) && command.optionsMap().get(word).arity().min() > 0;
+  }
+
+  /** Empty if there is no such file, or it cannot be one of options. */
+  private Optional<List<String>> read(String file) {
+    try (InputStream in = Files.newInputStream(terminal.directory().resolve(file))) {
+      byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+      return bytes.length > MOST_BYTES ? Optional.empty()
+          : Optional.of(split(new String(bytes, Charset.defaultCharset())));
+    } catch (IOException | InvalidPathException noFile) {
+      return Optional.empty();
+    }
+  }
+
+  /** By the rules of picocli: white space separates, quotes join, and # begins a comment. */
+  private static List<String> split(String text) throws IOException {
+    StreamTokenizer tokens = new StreamTokenizer(new StringReader(text));
+    tokens.resetSyntax();
+    tokens.whitespaceChars(0, ' ');
+    tokens.wordChars('!', 0xff);
+    tokens.commentChar('#');
+    "'\"".chars().forEach(tokens::quoteChar);
+    List<String> words = new ArrayList<>();
+    while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
+      words.add(tokens.sval);
+    }
+    return words;
+  }
+}
