@@ -110,7 +110,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.15.9</version>
+      <version>1.16.9</version>
       <exclusions>
         <exclusion>
           <!-- only for percentiles that are worked out here -->
@@ -126,7 +126,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.15.9</version>
+      <version>1.16.9</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -180,7 +180,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.21</version>
+      <version>1.5.38</version>
       <optional>true</optional>
     </dependency>
 
