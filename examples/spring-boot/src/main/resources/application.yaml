@@ -1,5 +1,5 @@
 holdfast: # the properties of HostOptions
-  data: data
+  data: file:./data # without "file:", Spring prefers a folder of that name on the class path
   max-objects: 100000
 
 shop:

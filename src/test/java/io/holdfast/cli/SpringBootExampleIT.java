@@ -42,6 +42,7 @@ class SpringBootExampleIT {
   void theShopStartsQuietlyAndKeepsItsCarts(String boot) throws Exception {
     copy(boot.equals("4") ? List.of()
         : List.of(ReadmeIT.blocks("diff", Files.readString(EXAMPLE.resolve("README.md"))).get(0).split("\n\n")));
+    Files.writeString(Files.createDirectory(directory.resolve("src/main/resources/data")).resolve("prices.csv"), "");
     Ended built = HoldfastProcess.startCommand(directory, MavenRepository.in(directory),
         List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
     assertThat(built.code()).as("%s", built).isZero();
@@ -49,6 +50,7 @@ class SpringBootExampleIT {
     try (HoldfastProcess shop = start("")) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+      assertThat(directory.resolve("data/journal")).as("not the folder on the class path").isDirectory();
       assertThat(new JsonObject(request("GET", "/actuator/health").body()).getJsonObject("components")
           .getJsonObject("holdfast").getString("status")).isEqualTo("UP");
       Ended second = start("").ended();
