@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads the state of an actor with its number, whether the actor is loaded or packed.
@@ -26,7 +27,10 @@ import java.util.TreeMap;
  * would give an unchanged state another number, a {@link StateNumbered} holds it. The journal's numbers skip each sum,
  * so the next actor of the name begins above it.
  */
-final class StateNumbers {
+@ApiStatus.Internal
+public final class StateNumbers {
+  /** Far more messages than an outbox can hold. */
+  private static final long BEYOND_ANY_OUTBOX = 1 << 20;
   private static final byte[] STATE = beginning("state_set");
   private static final byte[] SORTED_STATE = beginning("sorted_state_set");
   private static final byte[] NUMBERED = beginning("state_numbered");
@@ -69,7 +73,12 @@ final class StateNumbers {
 
   /** No state of an actor with so many facts has a higher number. */
   static long bound(long incarnation, long facts) {
-    return incarnation + 2 * facts;
+    return incarnation + facts + Math.min(facts, BEYOND_ANY_OUTBOX); // after an import, the count is huge
+  }
+
+  /** For an import that raises an actor's sum: an encoded fact as it is, unless it holds the number of the state. */
+  public static byte[] withNumber(byte[] fact, long number) {
+    return begins(fact, NUMBERED) ? ActorObject.STORED.facts().encode(new StateNumbered(number)) : fact;
   }
 
   /** 0 if it has no state. */

@@ -32,7 +32,8 @@ public final class MemoryJournal implements Journal {
    * The first number is the time of the start in milliseconds, times 4096. So the numbers increase from run to run
    * unless the clock is set back, and they stay below 2^53 until the year 2093.
    */
-  static long firstNumber(long wallClockMs) {
+  @ApiStatus.Internal
+  public static long firstNumber(long wallClockMs) {
     return Math.max(0, wallClockMs - 1_700_000_000_000L) << 12;
   }
 

@@ -508,6 +508,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return turn.factNumber();
   }
 
+  /** Null unless the object has counters of its own. */
+  public OwnNumbers ownNumbers() {
+    return object instanceof OwnNumbers own ? own : null;
+  }
+
   /** Completes when all that has been decided so far is kept, its end included. On the object's context. */
   public Future<Void> lastKept() {
     return turn.lastKept();

@@ -222,7 +222,7 @@ class JournalCommandTest {
     assertThat(done("export", "-").out()).isEqualTo(lines);
     byte[] bytes = Files.readAllBytes(directory.resolve("a.jsonl"));
     Ended piped = CommandRun.run(directory, Map.of(), new ByteArrayInputStream(bytes), "journal", "import", "--data",
-        "new/b", "-");
+        "new/b", "--keep-numbers", "-");
     assertThat(piped.code()).as("%s", piped).isZero();
     done("export", "--data", "new/b", "b.jsonl");
     assertThat(Files.readAllLines(directory.resolve("b.jsonl"))).isEqualTo(lines);

@@ -86,7 +86,7 @@ class PartitionedJournalTest {
 
   @Test
   void anImportDividesTheObjectsAndAnExportJoinsThem() throws Exception {
-    assertThat(done("import", "--partitions", "" + COUNT, "-").err()).hasSize(3)
+    assertThat(done("import", "--partitions", "" + COUNT, "--keep-numbers", "-").err()).hasSize(3)
         .anyMatch(line -> line.contains("type early stay in partition 0"))
         .anyMatch(line -> line.contains("type late stay in partition 0"));
     assertThat(directory.resolve("data").toFile().list()).containsExactly("journal");
@@ -107,7 +107,7 @@ class PartitionedJournalTest {
         .replace("\"floor\":1,", "\"floor\":9,").replace("\"answers\":5", "\"answers\":3").lines()
         .filter(line -> !line.contains("\"call\":5,") && !line.contains("\"call\":20,")).toList());
     for (String count : List.of("1", "3")) {
-      done("import", "--data", count, "--partitions", count, "joined.jsonl");
+      done("import", "--data", count, "--partitions", count, "--keep-numbers", "joined.jsonl");
       assertThat(done("export", "--data", count, "-").out()).isEqualTo(joined);
     }
     assertThat(done("export", "--without", "cart/{b}far", "--without-sessions", "-").out())

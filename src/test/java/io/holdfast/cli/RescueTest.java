@@ -38,7 +38,7 @@ class RescueTest {
   @BeforeEach
   void importForFourHosts() throws Exception {
     Files.writeString(directory.resolve("backup"), PartitionedJournalTest.EXPORT);
-    done("import --data c --partitions 4 --hosts 4 backup");
+    done("import --keep-numbers --data c --partitions 4 --hosts 4 backup");
   }
 
   private Ended journal(String line) throws Exception {
@@ -97,7 +97,7 @@ class RescueTest {
       assertThat(new LogFiles(copy(partition == 3 ? 2 : 1, partition)).voters()).hasSameElementsAs(keepers).hasSize(3);
     }
     done("check --data c/host-4");
-    done("import --data one backup");
+    done("import --keep-numbers --data one backup");
     List<String> whole = done("export --data one -").out();
     Ended joined = done("export --data c/host-2 --data c/host-3 --data c/host-4 -");
     assertThat(joined.out().subList(1, joined.out().size())).isEqualTo(whole.subList(1, whole.size()));
@@ -121,7 +121,7 @@ class RescueTest {
     assertThat(String.join("\n", rescued.err())).contains("partition 0: 2 of 3 copies; took " + copy(2, 0),
         "partition 3: 1 of 3 copies", "no quorum of the copies of partition 2, 3", "may lack the latest acknowledged",
         "never acknowledged");
-    assertThat(numbers(rescued)).as("the lost entries have given out fencing tokens").isGreaterThan(1L << 40);
+    assertThat(numbers(rescued)).as("it is the import that skips the lost numbers").isBetween(50L, numbers);
   }
 
   @Test
@@ -145,28 +145,28 @@ class RescueTest {
         .anyMatch(line -> line.contains("lacks all objects of partition 3"));
     assertThat(String.join("\n", done("export --data c/host-4 --without-partition 0 rescue").err()))
         .contains("partition 0, and all sessions", "If there were more than 4");
-    done("import --data new rescue");
+    done("import --keep-numbers --data new rescue");
     assertThat(String.join("\n", done("export --data new -").out())).contains("{a}hits").doesNotContain("early/1");
   }
 
   @Test
   void whatMakesNoSenseIsRefused() throws Exception {
-    done("import --data other --hosts 3 backup");
+    done("import --keep-numbers --data other --hosts 3 backup");
     assertThat(refused("export --data c/host-1 --data other/host-2 -")).contains("belong to different clusters");
     assertThat(refused("export --data c/host-1 --data nowhere -")).contains("there is no journal in");
     assertThat(refused("export --data c/host-1 --data c/host-2 --at 127.0.0.1:0 -")).contains("either a running host");
     try (StoppedJournal running = StoppedJournal.open(copy(2, 0))) {
       assertThat(refused("export --data c/host-1 --data c/host-2 -")).contains("is in use", "stop all their hosts");
     }
-    done("import --data twin1 backup");
-    done("import --data twin2 backup");
+    done("import --keep-numbers --data twin1 backup");
+    done("import --keep-numbers --data twin2 backup");
     assertThat(refused("export --data twin1 --data twin2 -")).contains("are both of the host n");
     assertThat(refused("check --data c/host-1 --data c/host-2")).contains("give one directory");
 
-    assertThat(refused("import --data c --partitions 2 --hosts 5 backup")).contains("host-1 exists already");
-    assertThat(refused("import --data bad --hosts 4 backup")).contains("use 2 to 3");
+    assertThat(refused("import --keep-numbers --data c --partitions 2 --hosts 5 backup")).contains("host-1 exists already");
+    assertThat(refused("import --keep-numbers --data bad --hosts 4 backup")).contains("use 2 to 3");
     Files.writeString(directory.resolve("half"), PartitionedJournalTest.EXPORT.replace("\"facts\":7", "\"facts\":8"));
-    assertThat(refused("import --data bad --partitions 2 --hosts 4 half")).contains("lines are missing");
+    assertThat(refused("import --keep-numbers --data bad --partitions 2 --hosts 4 half")).contains("lines are missing");
     assertThat(directory.resolve("bad")).isEmptyDirectory();
   }
 }

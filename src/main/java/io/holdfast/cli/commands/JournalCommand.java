@@ -14,6 +14,7 @@ import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.backup.JournalImport;
+import io.holdfast.host.backup.NumberFloor;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.files.PartitionFiles;
@@ -43,6 +44,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -353,6 +356,8 @@ public final class JournalCommand implements CliCommand {
           terminal.say("this host can no longer take part in its cluster with this log. If other hosts are left, start "
               + "it there with an empty data directory; otherwise export the log and import it into a new one");
         }
+        terminal.say("clients may have seen numbers of the removed states, messages and deliveries; so that none comes "
+            + "again, export this journal and import it before you start a host");
         lost.facts().forEach((object, facts) -> terminal.out().println(object + "\t" + facts));
       }
       return ExitCode.OK;
@@ -374,6 +379,12 @@ public final class JournalCommand implements CliCommand {
         + "hosts, each with its share of the copies: DIR/host-1, DIR/host-2 and so on.")
     private Integer hosts;
 
+    @Option(names = "--keep-numbers", description = "Let the numbers of states, facts, messages and deliveries go on "
+        + "without a jump. Only for a planned move: the export has every change, and is imported once.")
+    private boolean keepNumbers;
+
+    private Optional<NumberFloor> floor = Optional.empty();
+
     @Override
     int work(Terminal terminal) throws IOException {
       if (partitions < 1 || partitions > JournalImport.MOST_PARTITIONS) {
@@ -392,7 +403,7 @@ public final class JournalCommand implements CliCommand {
       try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path);
           ClusterDirectories cluster = hosts == null ? null : new ClusterDirectories(data(terminal), hosts)) {
         Path into = cluster == null ? directory(terminal) : cluster.whole();
-        EndLine end = partitions == 1 ? new JournalImport(types, new ExportReader(in)).run(into)
+        EndLine end = partitions == 1 ? restore(types, new ExportReader(in), into, PartitionLayout.UNDIVIDED)
             : divide(terminal, types, in, into, cluster == null ? null : cluster.id());
         if (cluster == null) {
           terminal.say("imported " + counted(end) + " into " + into + (partitions == 1 ? ""
@@ -402,10 +413,29 @@ public final class JournalCommand implements CliCommand {
           terminal.say("imported " + counted(end) + "; move each directory to a machine of its own, and start all "
               + hosts + " hosts with the options of their cluster");
         }
+        floor.ifPresent(raised -> tell(terminal, raised));
       } catch (BadExport bad) {
         throw new UsageException((file.equals("-") ? "standard input" : file) + ", " + bad.getMessage());
       }
       return ExitCode.OK;
+    }
+
+    private EndLine restore(List<ObjectType> types, ExportReader in, Path into, PartitionLayout layout)
+        throws IOException {
+      JournalImport reader = new JournalImport(types, in,
+          keepNumbers ? OptionalLong.empty() : OptionalLong.of(System.currentTimeMillis()));
+      EndLine end = reader.run(into, layout);
+      floor = reader.floor();
+      return end;
+    }
+
+    private static void tell(Terminal terminal, NumberFloor floor) {
+      terminal.say("numbers go on from " + floor.value() + "; if a table follows the states of actors, fill it again "
+          + "(docs/states.md, 'After a restore')");
+      if (!floor.isFromClock()) {
+        terminal.say("warning: the numbers in the export are ahead of this machine's clock, so a second import of it "
+            + "could repeat numbers; check the clock, and make a new backup when the host runs");
+      }
     }
 
     /** Reads the export twice, so a pipe is copied first. */
@@ -419,7 +449,7 @@ public final class JournalCommand implements CliCommand {
           in.transferTo(Channels.newOutputStream(export));
         }
         PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions, cluster);
-        EndLine end = new JournalImport(types, fromStart(export)).run(into, layout);
+        EndLine end = restore(types, fromStart(export), into, layout);
         layout.actorTypes().forEach((type, spreads) -> {
           if (!spreads) {
             terminal.say("note: the actors of the type " + type + " stay in partition 0, because the name of another "

@@ -56,9 +56,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class JournalExport {
-  /** More incarnations and fencing tokens than the entries can have given out that a copy lacks. */
-  private static final long LOST_NUMBERS = 1L << 40;
-
   private final BestCopies copies;
   private final Collection<ObjectType> types;
   private final ExportWriter out;
@@ -220,8 +217,7 @@ public final class JournalExport {
   // ---------------------------------------------------------------- when all are read
 
   private void writeHead() throws IOException {
-    out.write(new HeaderLine(ExportLine.VERSION, copies.node(),
-        copies.areComplete() ? numbers : numbers + LOST_NUMBERS, withSessions));
+    out.write(new HeaderLine(ExportLine.VERSION, copies.node(), numbers, withSessions));
     for (Map.Entry<String, Map<String, Map<String, String>>> type : schema.entrySet()) {
       out.write(new TypeLine(type.getKey(), type.getValue()));
     }

@@ -1,5 +1,6 @@
 package io.holdfast.host.backup;
 
+import io.holdfast.actor.StateNumbers;
 import io.holdfast.actor.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -46,6 +47,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jetbrains.annotations.ApiStatus;
@@ -66,6 +69,8 @@ public final class JournalImport {
   private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
   private final Set<String> sessions = new HashSet<>();
   private final LongObjectMap<Boolean> incarnations = new LongObjectHashMap<>(16, 0.8f); // there may be millions
+  private final OptionalLong wallMs;
+  private NumberFloor floor; // null if the numbers stay
   private HeaderLine header;
   private PartitionLayout layout;
   private JournalBuilder out;
@@ -89,10 +94,24 @@ public final class JournalImport {
   private long answers;
   private long drops;
 
-  /** @param types the known types; the changes of other types are copied unchecked */
+  /** An import that keeps all numbers. */
   public JournalImport(Collection<ObjectType> types, ExportReader in) {
+    this(types, in, OptionalLong.empty());
+  }
+
+  /**
+   * @param types the known types; the changes of other types are copied unchecked
+   * @param wallMs the present time, which gives the {@link NumberFloor}; empty to keep all numbers
+   */
+  public JournalImport(Collection<ObjectType> types, ExportReader in, OptionalLong wallMs) {
     this.types = types;
     this.in = in;
+    this.wallMs = wallMs;
+  }
+
+  /** Where new numbers begin after the run; empty if they go on as exported. */
+  public Optional<NumberFloor> floor() {
+    return Optional.ofNullable(floor);
   }
 
   /**
@@ -110,7 +129,9 @@ public final class JournalImport {
   public EndLine run(Path directory, PartitionLayout partitions) throws IOException {
     layout = partitions;
     header = header(in);
-    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), header.numbers(), layout);
+    wallMs.ifPresent(now -> floor = NumberFloor.above(header.numbers(), now));
+    long numbers = floor == null ? header.numbers() : floor.value();
+    try (JournalBuilder builder = JournalBuilder.begin(directory, header.node(), numbers, layout);
         ScratchDirectory files = ScratchDirectory.temporary(builder.scratch())) {
       out = builder;
       state = ReplayedState.withoutHost(types, files);
@@ -328,7 +349,8 @@ public final class JournalImport {
         throw in.bad(broken.getMessage());
       }
     }
-    out.fact(fact.encoded());
+    out.fact(floor != null && isActor(object.made()) ? StateNumbers.withNumber(fact.encoded(), floor.value())
+        : fact.encoded());
   }
 
   private void requireReadable(byte[] fact) {
@@ -357,8 +379,8 @@ public final class JournalImport {
       progress.add(new Progress(session, 0, null));
       latest.add(number);
     });
-    Kept whole = new Kept(object.made(), object.factNumber(), List.copyOf(progress), List.copyOf(latest),
-        List.copyOf(kept));
+    Kept whole = new Kept(object.made(), floor == null ? object.factNumber() : floor.factNumberOf(object),
+        List.copyOf(progress), List.copyOf(latest), List.copyOf(kept));
     if (type != null) {
       try {
         applied = state.make(object.made(), type).runtime();
@@ -374,6 +396,9 @@ public final class JournalImport {
     beginFacts();
     begun = false;
     if (applied != null) {
+      if (floor != null && applied.ownNumbers() != null) {
+        out.fact(type.facts().encode(applied.ownNumbers().factToSkipTo(floor.value())));
+      }
       applied.discard();
     }
     applied = null;

@@ -141,11 +141,6 @@ public final class BestCopies {
     return numbers.stream().map(String::valueOf).collect(Collectors.joining(between));
   }
 
-  /** Whether the chosen ones have every acknowledged change of the cluster. */
-  public boolean areComplete() {
-    return isCountKnown && without.isEmpty() && withoutQuorum().isEmpty();
-  }
-
   private List<Integer> withoutQuorum() {
     return found.keySet().stream().filter(partition -> found.get(partition).get(0).voters > 1
         && 2 * witnesses(partition) <= found.get(partition).get(0).voters).toList();

@@ -8,6 +8,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.object.FactPage;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.OwnNumbers;
 import io.holdfast.object.PagedObject;
 import io.holdfast.object.Pager;
 import io.holdfast.object.SharedObject;
@@ -37,7 +38,7 @@ import org.jetbrains.annotations.ApiStatus;
  * What concerns the whole queue is decided here.
  */
 @ApiStatus.Internal
-public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject {
+public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject, OwnNumbers {
   private static final int MOST_DEAD_LETTERS = 1_000_000;
 
   int maxsize;
@@ -505,5 +506,10 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
       details.accept("items_on_disk", Value.of(state.items.itemsOnDisk() + state.spill.itemsOnDisk()));
       details.accept("bytes_on_disk", Value.of(bytesOnDisk));
     }
+  }
+
+  @Override
+  public Object factToSkipTo(long floor) {
+    return state.countedFrom(floor);
   }
 }

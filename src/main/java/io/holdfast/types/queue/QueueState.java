@@ -604,4 +604,11 @@ final class QueueState {
         blocked.values().stream().map(item -> new Blocked(item.arrival(), item.item(), item.deliveries())))
         .flatMap(part -> part);
   }
+
+  /** The counters if new jobs, deliveries and dead letters get ids above this. As many items as now are unfinished. */
+  Counted countedFrom(long floor) {
+    long skipped = Math.max(0, floor - counted.arrivals());
+    return new Counted(counted.arrivals() + skipped, Math.max(floor, counted.deliveries()),
+        counted.finished() + skipped, Math.max(floor, counted.deaths()), counted.dropped());
+  }
 }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
+import io.holdfast.object.OwnNumbers;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.types.MessageRange;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -31,7 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  * fact.
  */
 @ApiStatus.Internal
-public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements SharedTopic<Value> {
+public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements SharedTopic<Value>, OwnNumbers {
   sealed interface TopicFact permits Published, Moved, Unsubscribed, Began {
   }
 
@@ -45,7 +47,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   record Unsubscribed(String name) implements TopicFact {
   }
 
-  /** In a snapshot: the number of the first message that follows. */
+  /** In a snapshot: the number of the first message that follows. It comes again where numbers were skipped. */
   record Began(long oldest) implements TopicFact {
   }
 
@@ -56,6 +58,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   private long historyBytes;
 
   private final MessageLog log = new MessageLog(undos);
+  private final MessageNumbers numbers = new MessageNumbers();
+  private boolean hasBegun;
   private Map<String, Long> subscriptions = new LinkedHashMap<>(2);
   private final WaitLine readers = openWhile(() -> false); // each reader has a condition of its own
 
@@ -79,7 +83,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   public Future<Long> publish(Value message) {
     requireSmall(message);
     commit(new Published(message));
-    return Future.succeededFuture(log.next() - 1);
+    return Future.succeededFuture(nextNumber() - 1);
   }
 
   @Override
@@ -90,7 +94,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     }
     messages.forEach(this::requireSmall);
     messages.forEach(message -> commit(new Published(message)));
-    return Future.succeededFuture(log.next() - 1);
+    return Future.succeededFuture(nextNumber() - 1);
   }
 
   private void requireSmall(Value message) {
@@ -106,8 +110,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   public Future<Messages<Value>> read(long from, int most, Wait wait) {
     Bulk.requireMost(most);
     requireKept(from, "read");
-    if (from < 1 || from > log.next()) {
-      throw new BadArguments("'from' is " + log.oldest() + " to " + log.next()
+    if (from < 1 || from > nextNumber()) {
+      throw new BadArguments("'from' is " + oldestNumber() + " to " + nextNumber()
           + ", the number of the next message, not " + from);
     }
     return messages(from, most, wait);
@@ -117,38 +121,48 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   public Future<Messages<Value>> next(String name, int most, Wait wait) {
     Bulk.requireMost(most);
     long from = requireSubscription(name);
-    requireKept(from, "acknowledge " + (log.oldest() - 1) + " to go on, or read");
+    requireKept(from, "acknowledge " + (oldestNumber() - 1) + " to go on, or read");
     return messages(from, most, wait);
   }
 
   /** All callers that wait here wait for the next message, and go on together. */
   private Future<Messages<Value>> messages(long from, int most, Wait wait) {
-    return readers.enterOr(wait, () -> from < log.next(), () -> new Messages<>(from, List.of(), from), () -> {
+    long position = numbers.positionOf(from);
+    return readers.enterOr(wait, () -> position < log.next(), () -> new Messages<>(from, List.of(), from), () -> {
       requireKept(from, "read"); // more may have come at once than are kept
-      return kept(from, most);
+      return kept(position, most);
     });
   }
 
-  private Messages<Value> kept(long from, int most) {
-    int asked = (int) Math.min(most, log.next() - from);
+  private Messages<Value> kept(long position, int most) {
+    long from = numbers.at(position);
+    int asked = (int) Math.min(most, Math.min(log.next(), numbers.endOfRun(position)) - position);
     if (latestRead == null || latestRead.first() != from || latestRead.next() != from + asked) {
       Bulk room = new Bulk(most);
-      List<Value> messages = log.from(from).takeWhile(room::admits).toList();
+      List<Value> messages = log.from(position).limit(asked).takeWhile(room::admits).toList();
       latestRead = new Messages<>(from, messages, from + messages.size());
     }
     return latestRead;
   }
 
+  private long oldestNumber() {
+    return numbers.at(log.oldest());
+  }
+
+  private long nextNumber() {
+    return numbers.at(log.next());
+  }
+
   private void requireKept(long from, String toGoOn) {
-    if (from >= 1 && from < log.oldest()) {
-      throw new Gap("message " + from + " is no longer kept; " + toGoOn + " from " + log.oldest()
+    if (from >= 1 && numbers.positionOf(from) < log.oldest()) {
+      throw new Gap("message " + from + " is no longer kept; " + toGoOn + " from " + oldestNumber()
           + ", the oldest there is");
     }
   }
 
   @Override
   public Future<MessageRange> range() {
-    return Future.succeededFuture(new MessageRange(log.oldest(), log.next()));
+    return Future.succeededFuture(new MessageRange(oldestNumber(), nextNumber()));
   }
 
   // ---------------------------------------------------------------- subscriptions
@@ -165,10 +179,10 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     if (subscriptions.size() >= MOST_SUBSCRIPTIONS) {
       throw new TooLarge("the topic has " + subscriptions.size() + " subscriptions, its limit; unsubscribe some");
     }
-    long next = from.orElse(log.next());
+    long next = from.orElse(nextNumber());
     requireKept(next, "subscribe");
-    if (next < 1 || next > log.next()) {
-      throw new BadArguments("'from' is " + log.oldest() + " to " + log.next()
+    if (next < 1 || next > nextNumber()) {
+      throw new BadArguments("'from' is " + oldestNumber() + " to " + nextNumber()
           + ", the number of the next message, not " + next);
     }
     commit(new Moved(name, next));
@@ -178,8 +192,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   @Override
   public Future<Long> acknowledge(String name, long number) {
     long next = requireSubscription(name);
-    if (number >= log.next()) {
-      throw new BadArguments("message " + number + " is not published yet; the next one is " + log.next());
+    if (number >= nextNumber()) {
+      throw new BadArguments("message " + number + " is not published yet; the next one is " + nextNumber());
     }
     if (number < next) {
       return Future.succeededFuture(next);
@@ -231,8 +245,18 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
       subscriptions = new LinkedHashMap<>(before);
       subscriptions.remove(gone.name());
     } else if (fact instanceof Began began) {
-      log.begin(began.oldest());
+      if (hasBegun || log.size() > 0) {
+        numbers.jump(log.next(), began.oldest());
+      } else {
+        log.begin(began.oldest());
+      }
+      hasBegun = true;
     }
+  }
+
+  @Override
+  public Object factToSkipTo(long floor) {
+    return new Began(Math.max(floor + 1, nextNumber()));
   }
 
   @Override
@@ -249,8 +273,10 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     while (log.size() > history || log.weight() > historyBytes && log.size() > 1) {
       log.dropOldest();
     }
-    if (log.oldest() > oldest && !subscriptions.isEmpty() && log.oldest() > slowest().getValue()) {
-      reportDropped(log.oldest() - Math.max(oldest, slowest().getValue()), "unread messages", "The subscription '"
+    long unread = log.oldest() == oldest || subscriptions.isEmpty() ? 0
+        : log.oldest() - Math.max(oldest, numbers.positionOf(slowest().getValue()));
+    if (unread > 0) {
+      reportDropped(unread, "unread messages", "The subscription '"
           + slowest().getKey() + "' is too far behind. Read faster, raise history or history_bytes, or unsubscribe.");
     }
   }
@@ -273,8 +299,15 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
 
   @Override
   protected Stream<TopicFact> snapshot() {
-    Stream<TopicFact> first = Stream.of(new Began(log.oldest()));
-    Stream<TopicFact> messages = log.from(log.oldest()).map(Published::new);
+    Stream<TopicFact> first = Stream.of(new Began(numbers.expectedAt(log.oldest())));
+    Stream<TopicFact> messages = LongStream.rangeClosed(log.oldest(), log.next()).boxed().mapMulti((at, facts) -> {
+      if (numbers.at(at) != numbers.expectedAt(at)) {
+        facts.accept(new Began(numbers.at(at)));
+      }
+      if (at < log.next()) {
+        facts.accept(new Published(log.get(at)));
+      }
+    });
     Stream<TopicFact> positions = subscriptions.entrySet().stream().map(one -> new Moved(one.getKey(), one.getValue()));
     return Stream.of(first, messages, positions).flatMap(part -> part);
   }
@@ -288,8 +321,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   protected void describe(BiConsumer<String, Value> details) {
     details.accept("messages", Value.of(log.size()));
     details.accept("bytes", Value.of(log.weight()));
-    details.accept("oldest", Value.of(log.oldest()));
-    details.accept("next", Value.of(log.next()));
+    details.accept("oldest", Value.of(oldestNumber()));
+    details.accept("next", Value.of(nextNumber()));
     details.accept("subscriptions", Value.of(subscriptions.size()));
     details.accept("history", Value.of(history));
     details.accept("history_bytes", Value.of(historyBytes));
