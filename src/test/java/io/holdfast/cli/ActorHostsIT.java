@@ -44,7 +44,7 @@ class ActorHostsIT {
       List<String> exported = Files.readAllLines(directory.resolve("backup.jsonl"));
       assertThat(exported).filteredOn(line -> line.contains("[\"message_sent\",")).hasSize(2);
       assertThat(exported).anyMatch(line -> line.contains("{\"reserved\":2}"));
-      journal("import", "--data", "restored", "backup.jsonl");
+      journal("import", "--data", "restored", "--keep-numbers", "backup.jsonl");
       journal("check", "--data", "restored");
       assertThat(journal("export", "--data", "restored", "--without-sessions", "-").stream().skip(1))
           .containsExactlyElementsOf(exported.subList(1, exported.size()));
