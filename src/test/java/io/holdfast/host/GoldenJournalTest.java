@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -124,7 +125,9 @@ class GoldenJournalTest {
     assertThat(kinds).containsExactly("dropped", "kept", "kept_drop", "kept_facts", "made", "session_ended",
         "session_opened", "turn");
     assertThat(types.keySet()).containsAll(typesThere);
-    try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
+    long writtenMs = Pattern.compile("\"wall_ms\":(\\d+)").matcher(export(directory.resolve("data"))).results()
+        .mapToLong(date -> Long.parseLong(date.group(1))).max().orElse(System.currentTimeMillis());
+    try (KeptHost host = new KeptHost(directory.resolve("data"), writtenMs)) { // "shown" expires after a day
       assertThat(host.call("counter", "get")).isEqualTo(Value.of(44));
       assertThat(host.call("long", "get", 0)).isEqualTo(Value.of("x".repeat(LONG)));
       assertThat(host.call("shown", "get")).isEqualTo(Value.of(1));

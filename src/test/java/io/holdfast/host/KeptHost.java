@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -10,6 +11,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,18 @@ public final class KeptHost implements AutoCloseable {
   private KeptHost(JournalOptions options) {
     host = await(Host.start(vertx, new HostOptions().setJournal(DiskJournal.open(options,
         DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { })))));
+  }
+
+  /** A host whose wall clock stands at this time, so that nothing expires while stored files grow old. */
+  KeptHost(Path data, long wallMs) {
+    JournalOptions options = new JournalOptions(data.resolve("journal"));
+    DiskJournal journal = DiskJournal.open(options,
+        DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
+    Platform real = Platform.of(vertx, journal);
+    Scheduler clock = (Scheduler) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Scheduler.class},
+        (proxy, method, given) -> method.getName().equals("wallMs") ? wallMs : method.invoke(real.clock(), given));
+    host = await(Host.start(vertx, new HostOptions().setJournal(journal), starting -> { },
+        new Platform(clock, real.random(), real.usedHeap(), real.network())));
   }
 
   /** @param data the data directory; the journal is in it */
