@@ -13,6 +13,7 @@ import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
@@ -249,7 +250,8 @@ public final class ActorKit<T> {
     if (stored != null) {
       table.file().entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
           new Asked(KeyRange.ALL, false, Integer.MAX_VALUE, Long.MAX_VALUE)).entries().stream().map(EntryBytes::shown)
-          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys), JavaValues.toJava(entry.value(), values)));
+          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys),
+              EntryModel.FORM.apply(() -> JavaValues.toJava(entry.value(), values))));
     }
     return all;
   }

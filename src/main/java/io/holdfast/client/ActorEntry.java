@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.Value;
@@ -45,7 +46,7 @@ public final class ActorEntry<K, V> {
 
   private <T> T as(Class<T> type, Value part, String what) {
     try {
-      return JavaValues.toJava(part, type);
+      return EntryModel.FORM.apply(() -> JavaValues.toJava(part, type));
     } catch (IllegalArgumentException e) {
       throw new Failed("TypeError", "the " + what + " of the entry " + ValueJson.toText(stored.key()) + ", of version "
           + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored()",

@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.StateModel;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -56,7 +57,7 @@ public final class ActorState<S> {
    */
   public S state() {
     try {
-      return exists() ? JavaValues.toJava(stored.state().get(), type) : null;
+      return exists() ? StateModel.toJava(stored.state().get(), type) : null;
     } catch (IllegalArgumentException e) {
       DictValue parts = stored.state().get();
       throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "

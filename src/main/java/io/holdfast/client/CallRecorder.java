@@ -3,6 +3,7 @@ package io.holdfast.client;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -13,10 +14,12 @@ import java.lang.reflect.Proxy;
 /** A proxy that records the calls of a batch instead of sending them. */
 class CallRecorder implements InvocationHandler {
   private final TypeModel model;
+  private final StoredRecords stored;
   private final RecordedCalls calls;
 
-  CallRecorder(TypeModel model, RecordedCalls calls) {
-    this.model = model;
+  CallRecorder(ObjectProxy proxy, RecordedCalls calls) {
+    model = proxy.model();
+    stored = proxy.storedRecords();
     this.calls = calls;
   }
 
@@ -44,7 +47,7 @@ class CallRecorder implements InvocationHandler {
   private Future<Object> note(OperationModel operation, Object[] arguments) {
     calls.requireOpen();
     try {
-      return calls.add(operation, call(operation, operation.arguments(arguments)));
+      return calls.add(operation, stored, call(operation, stored.arguments(operation, arguments)));
     } catch (IllegalArgumentException e) {
       return calls.refuse(operation, new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }

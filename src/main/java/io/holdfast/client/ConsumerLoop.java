@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Delivery;
@@ -33,7 +32,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
   private final ContextInternal context;
   private final ConsumeOptions.Fixed options;
   private final Function<LeasedJob<V>, Future<?>> work;
-  private final OperationModel typedLease;
+  private final Function<Value, Object> typedLease;
   private final SharedQueue<Value> queue; // takes every item: one that does not fit the class fails as a job
   private final SharedQueue<Value> untilStopped;
   private final Promise<Void> stopped = Promise.promise();
@@ -51,7 +50,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
     this.options = options.fixed();
     this.work = Objects.requireNonNull(work, "'work' is null");
     ObjectProxy proxy = ObjectProxy.behind(typed);
-    typedLease = proxy.model().operation("lease");
+    typedLease = proxy.storedRecords().converting(proxy.model().operation("lease").converter());
     queue = (SharedQueue<Value>) objects.proxy(OF_VALUES, proxy.reference());
     untilStopped = objects.cancelledBy(queue, stopped.future());
     lanes = this.options.concurrency();
@@ -127,7 +126,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
 
   @SuppressWarnings("unchecked") // what lease of a SharedQueue<V> returns
   private V open(Delivery<Value> delivery) {
-    return ((Delivery<V>) typedLease.converter().apply(DictValue.of("id", delivery.id(), "item", delivery.item(),
+    return ((Delivery<V>) typedLease.apply(DictValue.of("id", delivery.id(), "item", delivery.item(),
         "count", delivery.count(), "lease_ms", delivery.leaseMs()))).item();
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
@@ -15,13 +16,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The handler of a typed proxy. Each is a lock holder of its own. */
-final class ObjectProxy implements InvocationHandler {
+final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
   private final CallMaker calls;
   private final TypeModel model;
   private final Reference reference;
   private final Caller holder;
   private final HoldWatch hold;
   private final CallTerms terms;
+  private final StoredRecords stored;
 
   /**
    * @param holder whom locks belong to: a caller without a number
@@ -35,6 +37,7 @@ final class ObjectProxy implements InvocationHandler {
     this.holder = holder;
     this.hold = hold;
     this.terms = terms;
+    stored = StoredRecords.of(model, reference.name());
   }
 
   static ObjectProxy behind(Object proxy) {
@@ -68,6 +71,15 @@ final class ObjectProxy implements InvocationHandler {
 
   TypeModel model() {
     return model;
+  }
+
+  StoredRecords storedRecords() {
+    return stored;
+  }
+
+  @Override
+  public String containerName() {
+    return reference.name();
   }
 
   Reference reference() {
@@ -110,7 +122,8 @@ final class ObjectProxy implements InvocationHandler {
     }
     Reference one = reference.pinned();
     return new PagedRead(model.name(), operation.name(), page -> calls.call(one, model.name(), PagedRead.OPERATION,
-        page, holder, terms, Wait.none(), false, null)).after(failure).map(operation.resultReader());
+        page, holder, terms, Wait.none(), false, null)).after(failure)
+        .map(stored.converting(operation.resultReader()));
   }
 
   private Future<?> call(OperationModel operation, Object[] arguments) {
@@ -121,14 +134,20 @@ final class ObjectProxy implements InvocationHandler {
           + operation.parameters().get(wait).name() + "' is null; to wait for ever, pass Wait.forever()"));
     }
     try {
-      values = operation.arguments(arguments);
+      values = stored.arguments(operation, arguments);
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
+    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent));
+  }
+
+  private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values) {
+    int wait = operation.waitParameter();
     boolean releases = hold != null && operation.name().startsWith("release");
     Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, model.name(), operation.name(), values,
         holder, terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
-        operation.answersWithData() ? operation.converter() : null), operation.resultReader());
+        operation.answersWithData() ? stored.converting(operation.converter()) : null),
+        stored.converting(operation.resultReader()));
     if (hold == null) {
       return arguments == null && PagedRead.mayReplace(operation.name())
           ? call.get().recover(failure -> inPages(operation, failure)) : call.get();

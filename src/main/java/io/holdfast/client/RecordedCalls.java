@@ -3,6 +3,7 @@ package io.holdfast.client;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /** The calls of a batch, and the Futures that complete with it. */
 final class RecordedCalls {
-  private record Noted(OperationModel operation, Promise<Object> answer) {
+  private record Noted(OperationModel operation, StoredRecords stored, Promise<Object> answer) {
   }
 
   private final List<Value> calls = new ArrayList<>();
@@ -22,21 +23,25 @@ final class RecordedCalls {
   private boolean closed;
 
   /** @param call what the batch says of it */
-  Future<Object> add(OperationModel operation, DictValue call) {
+  Future<Object> add(OperationModel operation, StoredRecords stored, DictValue call) {
     calls.add(call);
-    return add(operation);
+    return add(operation, stored);
   }
 
   /** The arguments of a call cannot be converted, so the batch will not be sent. */
   Future<Object> refuse(OperationModel operation, BadArguments why) {
     refused = why;
-    return add(operation);
+    return add(operation, StoredRecords.NONE);
   }
 
-  private Future<Object> add(OperationModel operation) {
+  private Future<Object> add(OperationModel operation, StoredRecords stored) {
     Promise<Object> answer = Promise.promise();
-    noted.add(new Noted(operation, answer));
+    noted.add(new Noted(operation, stored, answer));
     return answer.future();
+  }
+
+  StoredRecords storedRecords(int call) {
+    return noted.get(call).stored();
   }
 
   void requireOpen() {
@@ -70,7 +75,7 @@ final class RecordedCalls {
     for (int i = 0; i < noted.size(); i++) {
       OperationModel operation = noted.get(i).operation();
       try {
-        objects.add(operation.converter().apply(((ListValue) results).items().get(i)));
+        objects.add(storedRecords(i).converting(operation.converter()).apply(((ListValue) results).items().get(i)));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("call " + (i + 1) + " of " + noted.size() + ", '" + operation.name() + "': "
             + e.getMessage());

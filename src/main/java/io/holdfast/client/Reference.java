@@ -30,6 +30,7 @@ final class Reference {
   private record WaitingCall(long order, Consumer<Future<RefValue>> send) {
   }
 
+  private final String name;
   private final Supplier<Future<RefValue>> search;
   private final CallsUnderWay underWay; // null unless it is by name
   private volatile Future<RefValue> found;
@@ -41,25 +42,26 @@ final class Reference {
   private boolean searching = true;
   private CallTarget used; // where calls went last; null before the first
 
-  private Reference(Supplier<Future<RefValue>> search, boolean byName) {
+  private Reference(String name, Supplier<Future<RefValue>> search, boolean byName) {
+    this.name = name;
     this.search = search;
     underWay = byName ? new CallsUnderWay() : null;
     search();
   }
 
   /** @param search finds the object that has the name now, or makes it */
-  static Reference byName(Supplier<Future<RefValue>> search) {
-    return new Reference(search, true);
+  static Reference byName(String name, Supplier<Future<RefValue>> search) {
+    return new Reference(name, search, true);
   }
 
   /** @param search finds the object; runs again if it fails, and never after it has succeeded */
-  static Reference toOneObject(Supplier<Future<RefValue>> search) {
-    return new Reference(search, false);
+  static Reference toOneObject(String name, Supplier<Future<RefValue>> search) {
+    return new Reference(name, search, false);
   }
 
   /** A reference to the object that this one means now, or finds next. */
   Reference pinned() {
-    return toOneObject(() -> {
+    return toOneObject(name, () -> {
       Promise<RefValue> present = Promise.promise();
       await(LAST, result -> result.onComplete(present));
       return present.future();
@@ -70,6 +72,11 @@ final class Reference {
     Future<RefValue> result = search.get();
     found = result;
     result.onComplete(done -> searched(result));
+  }
+
+  /** Empty for an anonymous object that this reference creates. */
+  String name() {
+    return name;
   }
 
   /** The latest search. */

@@ -236,7 +236,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     Supplier<Future<RefValue>> search = () -> host.create(declared.value(), name, options)
         .map(SharedObjects::reference);
     return declaration.cast(proxy(model(declaration, valueTypes),
-        name.isPresent() ? Reference.byName(search) : Reference.toOneObject(search)));
+        name.isPresent() ? Reference.byName(name.get(), search) : Reference.toOneObject("", search)));
   }
 
   /**
@@ -267,7 +267,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Reference named(String name) {
     given(name);
-    return Reference.byName(() -> host.find(name).map(SharedObjects::reference));
+    return Reference.byName(name, () -> host.find(name).map(SharedObjects::reference));
   }
 
   /** A typed proxy for the object that a reference means, and never for another one of the same name. */
@@ -276,7 +276,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private static Reference referenceTo(RefValue object) {
-    return Reference.toOneObject(() -> Future.succeededFuture(object));
+    return Reference.toOneObject(object.name(), () -> Future.succeededFuture(object));
   }
 
   /**
@@ -378,7 +378,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     RecordedCalls recorded = new RecordedCalls();
     Future<List<Object>> done;
     try {
-      calls.accept((T) new CallRecorder(handler.model(), recorded).newProxy());
+      calls.accept((T) new CallRecorder(handler, recorded).newProxy());
       done = handler.batch(recorded);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);

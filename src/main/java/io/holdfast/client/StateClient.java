@@ -150,7 +150,7 @@ final class StateClient {
         requireWhole(now.stored(), type);
       }
       // The host has the error for an actor without a state.
-      Value mended = now.exists() ? JavaValues.toValue(change.apply(now.state())) : DictValue.of();
+      Value mended = now.exists() ? StateModel.toValue(change.apply(now.state())) : DictValue.of();
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
       }

@@ -40,7 +40,7 @@ public final class Together {
       }
       terms = terms.withGuard(handler.terms().guard(), handler.terms().guardHold());
     }
-    return (T) new CallRecorder(handler.model(), calls) {
+    return (T) new CallRecorder(handler, calls) {
       @Override
       DictValue call(OperationModel operation, Arguments arguments) {
         if (handler.hold() != null && !operation.reads()) {
@@ -70,7 +70,9 @@ public final class Together {
    * @param be one of {@code == != < <= > >=}
    */
   public <T> Future<T> must(Future<T> result, String be, Object value) {
-    conditions.put(numberOf(result), DictValue.of("be", be, "value", JavaValues.toValue(value)));
+    int number = numberOf(result);
+    Value expected = calls.storedRecords(number).expected(() -> JavaValues.toValue(value));
+    conditions.put(number, DictValue.of("be", be, "value", expected));
     return result;
   }
 

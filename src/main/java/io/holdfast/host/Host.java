@@ -41,6 +41,7 @@ import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
+import io.holdfast.model.RecordForm;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
@@ -407,6 +408,7 @@ public final class Host implements Shareable {
 
   /** Does what takes long: reads the declarations of all types, then opens the journal. */
   private static KnownTypes prepare(HostOptions options) throws IllegalAccessException {
+    RecordForm.configured(); // refuses an invalid setting before any call depends on it
     MethodHandles.lookup().ensureInitialized(HostService.class);
     MethodHandles.lookup().ensureInitialized(StandIns.class);
     KnownTypes types = new KnownTypes(options.getTypes());

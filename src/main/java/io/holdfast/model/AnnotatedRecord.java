@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
@@ -12,21 +13,33 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A record with Jackson's annotations. It is written as they say. Versions up to 0.3 ignored them, so it is also read
- * from the plain form, the dict of all its components, which journals hold and released clients send.
+ * A record with Jackson's annotations. It is written in the current {@link RecordForm}, and read from any form that the
+ * value shows. Versions up to 0.3 ignored the annotations, and wrote the plain form: the dict of all components.
  */
 final class AnnotatedRecord implements Conversion {
   /** Set during a second attempt to read. Nested records then get only one, or the time would double at each level. */
   private static final ThreadLocal<Boolean> RETRYING = ThreadLocal.withInitial(() -> false);
+  private static final ThreadLocal<long[]> USES = ThreadLocal.withInitial(() -> new long[1]);
+  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet(); // at most two for each class
+  private static final Logger log = LoggerFactory.getLogger(AnnotatedRecord.class);
 
   private final RecordShape plain;
   private final Conversion annotated;
@@ -35,9 +48,11 @@ final class AnnotatedRecord implements Conversion {
   private final Set<Value> onlyPlain;
   private final Set<Value> onlyAnnotated = new HashSet<>();
   private final Map<Value, Type> entries = new HashMap<>();
-  private final boolean isFreeForm;
+  private final List<Integer> hidden = new ArrayList<>(); // the components that the annotations leave out
+  private boolean isFreeForm;
+  private String refusal; // why the annotations cannot be followed; null if they can
+  private volatile boolean mayWarnOfForms;
 
-  /** @throws IllegalArgumentException if the annotations contradict each other, or the two forms look alike */
   AnnotatedRecord(JavaType type, RecordShape plain) {
     this.plain = plain;
     name = type.getRawClass().getName();
@@ -45,6 +60,16 @@ final class AnnotatedRecord implements Conversion {
     annotated = BeanConversion.ofRecord(type, mapper);
     plainNames = plain.names().stream().map(Value::of).collect(Collectors.toSet());
     onlyPlain = new HashSet<>(plainNames);
+    try {
+      readAnnotations(type, mapper);
+    } catch (IllegalArgumentException | IllegalStateException contradictory) {
+      refusal = String.valueOf(contradictory.getMessage());
+      entries.clear();
+      warn("The annotations of " + name + " are ignored, and a class that is marked @Strict is refused: " + refusal);
+    }
+  }
+
+  private void readAnnotations(JavaType type, ObjectMapper mapper) {
     BeanDescription written = mapper.getSerializationConfig().introspect(type);
     boolean isOneValue = written.findJsonValueAccessor() != null
         || written.getClassInfo().hasAnnotation(JsonSerialize.class);
@@ -54,6 +79,7 @@ final class AnnotatedRecord implements Conversion {
       AnnotatedMember member = property.getAccessor();
       Value key = Value.of(property.getName());
       if (member != null && !isOneValue) {
+        mayWarnOfForms |= member.hasAnnotation(JsonDeserialize.class) && !RecordForm.isSetExplicitly();
         unwraps |= member.hasAnnotation(JsonUnwrapped.class);
         swaps |= plainNames.contains(key) && !property.getName().equals(Names.snakeCase(property.getInternalName()));
         entries.put(key, BeanProperties.isOurs(member) && !RecordMapper.isLeftToJackson(member)
@@ -74,6 +100,8 @@ final class AnnotatedRecord implements Conversion {
   private void findNamesThatAreRead(JavaType type, ObjectMapper mapper) {
     BeanDescription read = mapper.getDeserializationConfig().introspect(type);
     Set<String> stored = ClassFields.writtenBy(mapper, type);
+    RecordComponent[] components = type.getRawClass().getRecordComponents();
+    IntStream.range(0, components.length).filter(i -> !stored.contains(components[i].getName())).forEach(hidden::add);
     for (BeanPropertyDefinition property : read.findProperties()) {
       if (property.hasConstructorParameter() && stored.contains(property.getInternalName())
           && !read.getIgnoredPropertyNames().contains(property.getName())) {
@@ -91,8 +119,30 @@ final class AnnotatedRecord implements Conversion {
     return isFreeForm ? null : entries;
   }
 
+  /** Returns why the annotations cannot be followed, or null. Version 0.4 refused such records, so all are plain. */
+  String refusal() {
+    return refusal;
+  }
+
+  /** Counts the annotated records that this thread has converted. No type shows those in an {@code Object}. */
+  static long usesByThread() {
+    return USES.get()[0];
+  }
+
+  private RecordForm form() {
+    USES.get()[0]++;
+    RecordForm form = RecordForm.current();
+    if (refusal != null && form == RecordForm.ANNOTATED_ONLY) {
+      throw new IllegalArgumentException(refusal);
+    }
+    return refusal == null ? form : RecordForm.PLAIN;
+  }
+
   @Override
   public String expects() {
+    if (refusal != null || RecordForm.current() == RecordForm.PLAIN) {
+      return plain.expects();
+    }
     return isFreeForm ? "what the annotations of " + plain.name() + " describe"
         : "a dict with " + entries.keySet().stream().map(key -> JavaValues.toJava(key).toString()).sorted()
             .collect(Collectors.joining(", "));
@@ -100,40 +150,111 @@ final class AnnotatedRecord implements Conversion {
 
   @Override
   public Value toValue(Object object) {
-    return annotated.toValue(object);
+    RecordForm form = form();
+    if (form == RecordForm.PLAIN || object == null) {
+      return plain.toValue(object);
+    } else if (StoredRecords.isConverting()) {
+      return StoredRecords.write(this, object);
+    }
+    Value value = annotated.toValue(object);
+    if (form == RecordForm.WITH_HIDDEN && !hidden.isEmpty() && value instanceof DictValue dict) {
+      Map<Value, Value> all = new LinkedHashMap<>(dict.entries());
+      hidden.forEach(index -> all.putIfAbsent(Value.of(plain.names().get(index)), plain.value(object, index)));
+      return new DictValue(all);
+    }
+    return value;
+  }
+
+  void warnOfHiddenPart(Object record) {
+    if (!RecordForm.isSetExplicitly() && hidden.stream().anyMatch(index -> plain.part(record, index) != null)) {
+      warn("A component of " + name + " is not stored, because an annotation hides it. Version 0.3 stored it. Set "
+          + "HOLDFAST_VALUE_FORMS=0.3 to store it, or 0.4 to turn this warning off.");
+    }
+  }
+
+  private static void warn(String text) {
+    if (WARNED.add(text)) {
+      log.warn("{}", text);
+    }
   }
 
   /** The tuple of all components, as dicts have stored it. It must not show what the annotations hide. */
   @Override
   public Value toKey(Object object) {
     Value key = plain.toKey(object);
-    Object copy = orNull(annotated, annotated.toValue(object));
-    if (copy == null ? !JacksonMarks.isOneValue(object.getClass()) : !key.equals(plain.toKey(copy))) {
+    if (form() != RecordForm.PLAIN && !StoredRecords.keepsHiddenParts() && showsHiddenPart(object, key)) {
       throw new UnsuitableValue("the annotations of " + name + " leave a part of it out; use a key without that part");
     }
     return key;
   }
 
+  private boolean showsHiddenPart(Object record, Value key) {
+    Object copy = orNull(annotated, annotated.toValue(record));
+    return copy == null ? !JacksonMarks.isOneValue(record.getClass())
+        : !key.equals(RecordForm.PLAIN.attempt(() -> plain.toKey(copy)));
+  }
+
   @Override
   public Object toJava(Value value) {
-    if (value instanceof TupleValue tuple && tuple.items().size() == plainNames.size()) {
+    RecordForm form = form();
+    if (refusal == null && StoredRecords.isConverting()) {
+      return StoredRecords.read(this, value);
+    } else if (refusal != null || value instanceof TupleValue tuple && tuple.items().size() == plainNames.size()) {
       return plain.toJava(value);
-    } else if (!(value instanceof DictValue dict) || has(dict, onlyAnnotated) || !has(dict, plainNames)) {
-      return annotated.toJava(value);
+    } else if (form == RecordForm.PLAIN) {
+      return preferablyPlain(value);
+    } else if (!mayBePlain(value)) {
+      Object read = annotated.toJava(value);
+      return form == RecordForm.WITH_HIDDEN && value instanceof DictValue dict ? withHidden(read, dict) : read;
     }
     return RETRYING.get() ? plain.toJava(value) : inEitherForm((DictValue) value);
+  }
+
+  boolean mayBePlain(Value value) {
+    return value instanceof DictValue dict && !has(dict, onlyAnnotated)
+        && (has(dict, plainNames) || plainNames.isEmpty());
+  }
+
+  /** Returns true if the dict is plain, although the annotations would take this further entry for one of theirs. */
+  boolean isPlainBeside(Value key, DictValue dict) {
+    return onlyAnnotated.contains(key) && dict.entries().keySet().containsAll(plainNames);
+  }
+
+  private Object withHidden(Object record, DictValue stored) {
+    Map<Integer, Value> parts = new HashMap<>();
+    for (int index : hidden) {
+      Value key = Value.of(plain.names().get(index));
+      if (stored.entries().containsKey(key) && onlyPlain.contains(key)) {
+        parts.put(index, stored.entries().get(key));
+      }
+    }
+    return parts.isEmpty() ? record : plain.with(record, parts);
+  }
+
+  /** Reads as version 0.3 did, unless the value shows that it is in the annotated form. */
+  private Object preferablyPlain(Value value) {
+    boolean looksAnnotated = value instanceof DictValue dict && !dict.entries().keySet().containsAll(plainNames)
+        && (has(dict, onlyAnnotated) || isFreeForm && !has(dict, onlyPlain)
+            && !plainNames.containsAll(dict.entries().keySet()));
+    if (!looksAnnotated && RETRYING.get()) {
+      return plain.toJava(value);
+    }
+    Object read = looksAnnotated ? null : retryAsPlain(value);
+    read = read != null ? read : RecordForm.ANNOTATED.attempt(() -> annotated.toJava(value));
+    return read != null ? read : asRetry(() -> plain.toJava(value));
   }
 
   /** Reads a dict that has names of the plain form, and none that only the annotations give. */
   private Object inEitherForm(DictValue dict) {
     Object read = null;
-    IllegalArgumentException unfit = null;
+    RuntimeException unfit = null;
     try {
       read = annotated.toJava(dict);
       if (!has(dict, onlyPlain) && isWrittenAs(read, dict)) {
+        warnIfAmbiguous(read, dict);
         return read;
       }
-    } catch (IllegalArgumentException e) {
+    } catch (RuntimeException e) { // a user's deserializer may throw anything at the plain form
       unfit = e;
     }
     Object asPlain = retryAsPlain(dict);
@@ -144,17 +265,33 @@ final class AnnotatedRecord implements Conversion {
     return asPlain == null || unfit == null && !has(dict, onlyPlain) && isWrittenAs(asPlain, dict) ? read : asPlain;
   }
 
+  private void warnIfAmbiguous(Object read, DictValue dict) {
+    if (mayWarnOfForms && RecordForm.current() != RecordForm.ANNOTATED_ONLY
+        && !RecordForm.isSame(dict, RecordForm.PLAIN.attempt(() -> plain.toValue(read)))
+        && RecordForm.PLAIN.restores(plain, dict, dict)) {
+      mayWarnOfForms = false;
+      warn("A value of " + name + " does not show whether its converters have written it, so it is read with them. If "
+          + "version 0.3 has stored such values, set HOLDFAST_VALUE_FORMS=0.3. Otherwise 0.4 turns this warning off.");
+    }
+  }
+
   private Object retryAsPlain(Value value) {
+    return asRetry(() -> orNull(plain, value));
+  }
+
+  private static Object asRetry(Supplier<Object> reading) {
+    boolean outer = RETRYING.get();
     RETRYING.set(true);
     try {
-      return orNull(plain, value);
+      return reading.get();
     } finally {
-      RETRYING.remove();
+      RETRYING.set(outer);
     }
   }
 
   private boolean isWrittenAs(Object record, DictValue given) {
-    return annotated.toValue(record) instanceof DictValue written && given.entries().entrySet().stream()
+    Value value = RecordForm.ANNOTATED.attempt(() -> annotated.toValue(record));
+    return value instanceof DictValue written && given.entries().entrySet().stream()
         .filter(entry -> plainNames.contains(entry.getKey()))
         .allMatch(entry -> entry.getValue().equals(written.entries().getOrDefault(entry.getKey(), Value.none())));
   }

@@ -94,7 +94,11 @@ final class ClassFields {
       return fields.stream().map(Field::getName).collect(Collectors.toSet());
     }
     JavaType described = TypeFactory.defaultInstance().constructType(type);
-    return writtenBy(type.isRecord() ? RecordMapper.of(described) : BeanConversion.MAPPER, described);
+    try {
+      return writtenBy(type.isRecord() ? RecordMapper.of(described) : BeanConversion.MAPPER, described);
+    } catch (IllegalArgumentException | IllegalStateException contradictory) { // a record then ignores its annotations
+      return fields.stream().map(Field::getName).collect(Collectors.toSet());
+    }
   }
 
   /** Java's names of the properties that the mapper writes. */

@@ -88,6 +88,10 @@ final class CollectionConversions {
     try {
       return key.toKey(object);
     } catch (UnsuitableValue dict) {
+      // A map has no other form, so a record with a hidden component is the key that it was in version 0.3.
+      if (RecordForm.current() != RecordForm.ANNOTATED_ONLY && RecordForm.current() != RecordForm.PLAIN) {
+        return RecordForm.PLAIN.apply(() -> keyOf(object, key));
+      }
       throw new IllegalArgumentException("no key of a map: " + dict.getMessage(), dict);
     }
   }

@@ -9,8 +9,10 @@ import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ final class Conversions {
 
   private final TypeUse use;
   private final Map<JavaType, Conversion> found = new HashMap<>();
+  private final List<AnnotatedRecord> annotated = new ArrayList<>();
 
   Conversions(TypeUse use) {
     this.use = use;
@@ -131,7 +134,26 @@ final class Conversions {
   /** The conversion of a record that is never null. */
   Conversion record(JavaType type) {
     RecordShape plain = new RecordShape(type, this);
-    return JacksonMarks.areOn(type.getRawClass()) ? new AnnotatedRecord(type, plain) : plain;
+    if (!JacksonMarks.areOn(type.getRawClass())) {
+      return plain;
+    }
+    AnnotatedRecord record = new AnnotatedRecord(type, plain);
+    annotated.add(record);
+    return record;
+  }
+
+  /** The annotated records in the types that were converted so far. */
+  List<AnnotatedRecord> annotatedRecords() {
+    return annotated;
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the annotations of one of them cannot be followed. */
+  void requireUsableAnnotations() {
+    for (AnnotatedRecord record : annotated) {
+      if (record.refusal() != null) {
+        throw new IllegalArgumentException(record.refusal());
+      }
+    }
   }
 
   private Conversion key(JavaType type) {

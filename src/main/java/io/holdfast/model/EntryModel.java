@@ -16,6 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** How the values of an actor's entries are stored and read back, by the rules for a state. Immutable. */
 @ApiStatus.Internal
 public final class EntryModel {
+  /** Version 0.3 had no entries, so they have this form whatever the setting says. */
+  public static final RecordForm FORM = RecordForm.ANNOTATED_ONLY;
   private static final ClassValue<EntryModel> OF_CLASS = new ClassValue<>() {
     @Override
     protected EntryModel computeValue(Class<?> type) {
@@ -34,7 +36,11 @@ public final class EntryModel {
   private EntryModel(Class<?> type) {
     this.type = TYPES.constructType(type);
     try {
-      conversion = new Conversions(Conversions.TypeUse.ANY).of(this.type);
+      Conversions parts = new Conversions(Conversions.TypeUse.ANY);
+      Conversion any = parts.of(this.type);
+      parts.requireUsableAnnotations();
+      conversion = parts.annotatedRecords().isEmpty() ? any : Conversion.of(any.expects(),
+          value -> FORM.apply(() -> any.toJava(value)), object -> FORM.apply(() -> any.toValue(object)));
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException(type.getName() + " contains itself; declare the nested component as "
           + "io.holdfast.value.Value", e);

@@ -263,7 +263,8 @@ public final class OperationModel {
   public void checkResultArrives(Object object, Strictness sender) {
     try {
       if (triesResult) {
-        report("The result", RoundTrip.lossOnArrival(object, resultValue(object), result), sender);
+        Value value = RecordForm.checked(sender, () -> resultValue(object));
+        report("The result", RoundTrip.lossOnArrival(object, value, result), sender);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", name + " gave a result that cannot be sent: " + e.getMessage()
@@ -337,11 +338,12 @@ public final class OperationModel {
   /** One of them, by its position. */
   public Value argument(int index, Object object, Strictness sender) {
     Conversion conversion = parameters.models().get(index).conversion();
-    Value value = conversion.toValue(object);
-    if (triesArguments) {
-      report("An argument", RoundTrip.lossOnArrival(object, value, conversion),
-          strictness.isStrict() ? strictness : sender);
+    if (!triesArguments) {
+      return conversion.toValue(object);
     }
+    Strictness stricter = strictness.isStrict() ? strictness : sender;
+    Value value = RecordForm.checked(stricter, () -> conversion.toValue(object));
+    report("An argument", RoundTrip.lossOnArrival(object, value, conversion), stricter);
     return value;
   }
 

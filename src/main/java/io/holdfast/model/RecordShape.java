@@ -42,7 +42,17 @@ public final class RecordShape implements Conversion {
 
   /** The shape of a fact: what may be null in it is an {@code Optional}. */
   public RecordShape(Class<?> type) {
-    this(TypeFactory.defaultInstance().constructType(type), new Conversions(Conversions.TypeUse.DECLARED_PARAMETER));
+    this(type, new Conversions(Conversions.TypeUse.DECLARED_PARAMETER));
+  }
+
+  private RecordShape(Class<?> fact, Conversions parts) {
+    this(TypeFactory.defaultInstance().constructType(fact), parts);
+    if (!parts.annotatedRecords().isEmpty()) { // a snapshot must not lose what a replay has read, in whichever fact
+      StoredRecords stored = new StoredRecords(Arrays.stream(fact.getInterfaces()).filter(Class::isSealed).findFirst()
+          .orElse(fact));
+      Arrays.setAll(conversions, i -> Conversion.of(conversions[i].expects(), stored.converting(conversions[i]::toJava),
+          stored.converting(conversions[i]::toValue)));
+    }
   }
 
   /**
@@ -125,6 +135,17 @@ public final class RecordShape implements Conversion {
     } else {
       throw Conversion.not(value);
     }
+    return construct(arguments);
+  }
+
+  /** Returns a copy of the record with other values for the components at these indexes. */
+  Object with(Object record, Map<Integer, Value> replaced) {
+    Object[] arguments = new Object[names.length];
+    Arrays.setAll(arguments, i -> replaced.containsKey(i) ? part(i, replaced.get(i)) : part(record, i));
+    return construct(arguments);
+  }
+
+  private Object construct(Object[] arguments) {
     try {
       return (Object) constructor.get().invokeExact(arguments);
     } catch (HoldfastException | IllegalArgumentException | Error e) {
@@ -194,7 +215,7 @@ public final class RecordShape implements Conversion {
     return weight;
   }
 
-  private Object part(Object record, int index) {
+  Object part(Object record, int index) {
     try {
       return (Object) accessors[index].invokeExact(record);
     } catch (RuntimeException | Error e) {

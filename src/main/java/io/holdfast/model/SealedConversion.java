@@ -72,6 +72,9 @@ final class SealedConversion implements Conversion {
     if (record == null) {
       throw Conversion.not(value);
     }
+    if (!key && record instanceof AnnotatedRecord annotated && annotated.isPlainBeside(TYPE, (DictValue) value)) {
+      return RecordForm.PLAIN.apply(() -> record.toJava(value));
+    }
     return record.toJava(key ? ((TupleValue) value).items().get(1) : value);
   }
 
@@ -91,6 +94,9 @@ final class SealedConversion implements Conversion {
     Map<Value, Value> entries = new LinkedHashMap<>();
     entries.put(TYPE, name);
     if (!(byName.get(name).toValue(object) instanceof DictValue record) || record.entries().containsKey(TYPE)) {
+      if (RecordForm.current() != RecordForm.ANNOTATED_ONLY) {
+        return RecordForm.PLAIN.apply(() -> toValue(object));
+      }
       throw new IllegalArgumentException("the annotations of " + object.getClass().getName() + " leave no room for "
           + "the entry 'type' of its sealed interface; remove them, or mark the interface @JsonTypeInfo");
     }

@@ -129,11 +129,28 @@ public final class StateModel {
       Conversions parts = new Conversions(Conversions.TypeUse.ANY);
       Conversion shape = isOneValue ? new RecordShape(record, parts) : parts.record(record); // a state is a dict
       StoredKind.ofComponents(state);
-      return shape;
+      if (strictness.isStrict() && RecordForm.current() != RecordForm.PLAIN) {
+        parts.requireUsableAnnotations();
+      }
+      return parts.annotatedRecords().isEmpty() && ClassFields.isFlat(state) ? shape : new StateConversion(shape);
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException("the record " + state.getName()
           + " contains itself; declare the nested component as io.holdfast.value.Value", e);
     }
+  }
+
+  /** Reads a stored state for a client, as a record or any other class. */
+  public static <S> S toJava(Value stored, Class<S> type) {
+    return type.cast(ofClient(type).toJava(stored));
+  }
+
+  /** Converts a state that a client has edited, without losing what its annotations hide. */
+  public static Value toValue(Object state) {
+    return state instanceof Record ? ofClient(state.getClass()).toValue(state) : JavaValues.toValue(state);
+  }
+
+  private static Conversion ofClient(Class<?> type) {
+    return new StateConversion(Conversion.of("a state", value -> JavaValues.toJava(value, type), JavaValues::toValue));
   }
 
   /** Returns true if the class has the method because of {@link StateForm}. */
@@ -236,7 +253,7 @@ public final class StateModel {
     Written written = convert(source);
     if (!showsChanges) {
       try {
-        written.standing = CopyCheck.between(written.state, copyOf(written)).losses();
+        written.standing = CopyCheck.between(written.state, copyToCheck(written)).losses();
         written.excused = written.standing.stream().filter(loss -> loss.kind() == Kind.MARKED).collect(toSet());
       } catch (RuntimeException | StackOverflowError unreadable) {
         written.standing = null; // it can still be used, and requireStorable refuses it
@@ -280,6 +297,12 @@ public final class StateModel {
         : null;
   }
 
+  /** A strict class must not rely on the parts that are stored against its annotations. */
+  private Object copyToCheck(Written written) {
+    return copyOf(strictness.isStrict() && !showsChanges
+        ? RecordForm.checked(strictness, () -> toWritten(written.state)) : written);
+  }
+
   private Object copyOf(Written written) {
     return written.sorted.toJava(shape, written.parts, written.sortings, strictness);
   }
@@ -308,17 +331,21 @@ public final class StateModel {
       if (state == null) {
         throw new IllegalStateException("it is null");
       }
-      SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, state)
-          : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
-      if (noted.value() instanceof DictValue parts) {
-        // nested as deep as in its fact, so that the limit on nesting is met here
-        return new Written(state, parts, noted.sorted(), noted.sortings(),
-            ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
-      }
-      throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
+      return toWritten(state);
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
     }
+  }
+
+  private Written toWritten(Object state) {
+    SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, state)
+        : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
+    if (noted.value() instanceof DictValue parts) {
+      // nested as deep as in its fact, so that the limit on nesting is met here
+      return new Written(state, parts, noted.sorted(), noted.sortings(),
+          ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
+    }
+    throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
   }
 
   private Written after(Written before, Written written) {
@@ -346,7 +373,7 @@ public final class StateModel {
 
   private void requireComesBack(Written written, Set<Loss> harmless) {
     try {
-      Object copy = copyOf(written);
+      Object copy = written.isOfCall ? copyToCheck(written) : copyOf(written);
       if (!written.isOfCall) {
         return;
       }

@@ -32,6 +32,7 @@ public final class TypeModel {
   private final Class<?> declaration;
   private final Map<String, OperationModel> operations;
   private final List<OperationModel> internal;
+  private final boolean storesAnnotatedRecords;
   private final Map<String, OperationModel> byOtherName = new HashMap<>();
   private final Map<Method, OperationModel> byMethod = new HashMap<>();
 
@@ -60,6 +61,7 @@ public final class TypeModel {
       throw new IllegalArgumentException("the methods of " + declaration.getName() + " cannot be reached: "
           + e.getMessage(), e);
     }
+    storesAnnotatedRecords = isBuiltIn(declaration) && !results.annotatedRecords().isEmpty();
     internal = byName.values().stream().filter(OperationModel::isInternal).toList();
     internal.forEach(operation -> byOtherName.put(operation.name(), byName.remove(operation.name())));
     operations = Collections.unmodifiableMap(byName);
@@ -79,6 +81,7 @@ public final class TypeModel {
     this.name = name;
     this.doc = doc;
     python = "";
+    storesAnnotatedRecords = false;
     declaration = standIn;
     Map<String, OperationModel> byName = new LinkedHashMap<>();
     for (OperationModel operation : passedOn) {
@@ -115,10 +118,17 @@ public final class TypeModel {
     for (Method method : methods) {
       requireFuture(declaration, method);
     }
+    // A container takes a user's values with their nulls, so StoredRecords must be able to read those back.
+    Conversions arguments = new Conversions(isBuiltIn(declaration) && Arrays.stream(valueTypes)
+        .anyMatch(each -> each != Value.class) ? Conversions.TypeUse.ANY : Conversions.TypeUse.DECLARED_PARAMETER);
     return new TypeModel(declared == null ? Names.snakeCase(declaration.getSimpleName()) : declared.value(),
         declared == null ? "" : declared.doc(), declared == null ? "" : declared.python(),
         variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound), methods,
-        new Conversions(Conversions.TypeUse.DECLARED_PARAMETER), new Conversions(Conversions.TypeUse.ANY), false);
+        arguments, new Conversions(Conversions.TypeUse.ANY), false);
+  }
+
+  private static boolean isBuiltIn(Class<?> declaration) {
+    return declaration.getPackageName().equals("io.holdfast.types");
   }
 
   private static List<Method> methodsOf(Class<?> declaration) {
@@ -220,6 +230,10 @@ public final class TypeModel {
     } catch (NoSuchMethodException own) {
       return false;
     }
+  }
+
+  boolean storesAnnotatedRecords() {
+    return storesAnnotatedRecords;
   }
 
   /** The type's name on the wire. */

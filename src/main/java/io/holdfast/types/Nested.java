@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -92,7 +93,7 @@ public final class Nested {
   private Object call(TypeModel model, Object proxy, Method method, Object[] arguments) throws Throwable {
     OperationModel operation = model.operation(method);
     if (operation != null) {
-      return call(model, operation, arguments).map(operation.resultReader());
+      return call(model, operation, arguments);
     }
     if (method.isDefault()) {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
@@ -104,13 +105,20 @@ public final class Nested {
     };
   }
 
-  private Future<Value> call(TypeModel model, OperationModel operation, Object[] arguments) {
+  private Future<Object> call(TypeModel model, OperationModel operation, Object[] arguments) {
+    StoredRecords stored = StoredRecords.of(model, Proxy.isProxyClass(container.getClass())
+        && Proxy.getInvocationHandler(container) instanceof StoredRecords.OfProxy named ? named.containerName() : "");
     Arguments values;
     try {
-      values = operation.arguments(arguments);
+      values = stored.arguments(operation, arguments);
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
+    return stored.call(operation, arguments, values,
+        sent -> send(operation, sent).map(stored.converting(operation.resultReader())));
+  }
+
+  private Future<Value> send(OperationModel operation, Arguments values) {
     if (operation.method().getDeclaringClass() == PathOperations.class) {
       return further(values);
     }

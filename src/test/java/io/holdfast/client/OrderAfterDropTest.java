@@ -33,7 +33,7 @@ class OrderAfterDropTest {
   private boolean numbered;
   private final List<Call> sent = new ArrayList<>();
   private Future<RefValue> ofTheName = object(DROPPED);
-  private final Reference reference = Reference.byName(() -> ofTheName);
+  private final Reference reference = Reference.byName("jobs", () -> ofTheName);
   private final CallMaker calls = new CallMaker(VERTX, new CallPath() {
     @Override
     public String session() {

@@ -220,13 +220,14 @@ class AnnotatedRecordTest {
   }
 
   @Test
-  void keysKeepTheirFormAndShowNoSecret() {
+  void keysKeepTheirFormAndAStrictClassShowsNoSecretInThem() {
     assertThat(JavaValues.toValue(new Nest(null, null, null, Map.of(new Sku("tea"), new Range(1, 2))))).asString()
         .contains("{('tea',): '1-2'}");
     assertThat(JavaValues.toValue(new Cards(Set.of(new Card("a", "123")), Map.of()))).asString()
         .contains("'a'").doesNotContain("123");
     assertThat(JavaValues.toValue(Set.of(new Card("a", "123")))).asString().doesNotContain("123");
-    assertThatThrownBy(() -> JavaValues.toValue(new Cards(Set.of(), Map.of(new Card("a", "123"), 1))))
+    Cards keyed = new Cards(Set.of(), Map.of(new Card("a", "123"), 1));
+    assertThatThrownBy(() -> RecordForm.checked(Strictness.ALWAYS, () -> JavaValues.toValue(keyed)))
         .hasMessageContaining("leave a part of it out").hasMessageNotContaining("123");
   }
 
@@ -238,7 +239,8 @@ class AnnotatedRecordTest {
 
   @Test
   void whatCannotWorkIsRefusedAtDeployment() {
-    assertThatThrownBy(() -> StateModel.ofActor(Swapped.class, Swapped.class)).hasMessageContaining("swap the names");
+    assertThatThrownBy(() -> StateModel.ofActor(Swapped.class, Swapped.class, Strictness.ALWAYS))
+        .hasMessageContaining("swap the names");
     assertThatThrownBy(() -> StateModel.ofActor(Range.class, Range.class, Strictness.ALWAYS))
         .hasMessageContaining("has a @JsonValue");
   }

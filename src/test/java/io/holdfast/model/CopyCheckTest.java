@@ -267,12 +267,13 @@ class CopyCheckTest {
   }
 
   @Test
-  void aSecretThatAReleasedVersionStoredHoldsUpNoChangeAndIsNotStoredAgain() {
+  void aSecretThatAReleasedVersionStoredHoldsUpNoChangeAndStays() {
     StateModel form = StateModel.ofActor(Card.class, Card.class, Strictness.ALWAYS);
     Written opened = form.write(() -> new Card("a", "123"));
     Written renamed = form.requireStorable(form.write(() -> new Card("b", "123"), opened));
-    assertThat(renamed.parts()).isEqualTo(DictValue.of("name", "b"));
-    assertThatThrownBy(() -> form.write(() -> new Card("b", "456"), renamed)).hasMessageContaining("Card.cvv");
+    assertThat(renamed.parts()).isEqualTo(DictValue.of("name", "b", "cvv", "123"));
+    assertThatThrownBy(() -> form.requireStorable(form.write(() -> new Card("b", "456"), renamed)))
+        .hasMessageContaining("Card.cvv");
   }
 
   @Test

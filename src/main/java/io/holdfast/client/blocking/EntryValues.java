@@ -2,6 +2,7 @@ package io.holdfast.client.blocking;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
@@ -25,11 +26,13 @@ final class EntryValues<K, V> {
   private final OperationModel set;
   private final OperationModel get;
   private final OperationModel copy;
+  private final StoredRecords records;
 
-  EntryValues(Class<K> keyType, Class<V> valueType) {
+  EntryValues(String name, Class<K> keyType, Class<V> valueType) {
     this.keyType = keyType;
     this.valueType = valueType;
     TypeModel model = TypeModel.of(SharedDict.class, keyType, valueType);
+    records = StoredRecords.of(model, name);
     putMany = model.operation("put_many");
     set = model.operation("set");
     get = model.operation("get");
@@ -52,7 +55,7 @@ final class EntryValues<K, V> {
   }
 
   Value ofValue(Object value) {
-    return set.arguments(new Object[] {null, value}).value(1);
+    return records.arguments(set, new Object[] {null, value}).value(1);
   }
 
   K key(Value stored) {
@@ -65,9 +68,9 @@ final class EntryValues<K, V> {
     return stored == null || stored == NoneValue.NONE ? null : valueType.cast(read(get, stored));
   }
 
-  private static Object read(OperationModel operation, Value stored) {
+  private Object read(OperationModel operation, Value stored) {
     try {
-      return operation.resultObject(stored);
+      return records.converting(operation.resultReader()).apply(stored);
     } catch (HoldfastException misfit) {
       throw misfit.withCallersStack();
     }

@@ -37,7 +37,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   MapView(SharedObjects objects, String name, Class<K> keyType, Class<V> valueType) {
     this.objects = objects;
-    convert = new EntryValues<>(keyType, valueType);
+    convert = new EntryValues<>(name, keyType, valueType);
     typed = objects.dict(name, Value.class, valueType);
     raw = objects.dict(name);
   }

@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.model.OperationModel;
+import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Delivery;
@@ -16,6 +16,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Moves items of a queue into a collection that may refuse them. They are leased meanwhile, so those that it does not
@@ -30,14 +31,15 @@ final class QueueDrain<E> {
   private final SharedObjects objects;
   private final SharedQueue<Value> queue;
   private final Class<E> itemType;
-  private final OperationModel get;
+  private final Function<Object, Object> reader;
   private volatile boolean mayEndLeases;
 
-  QueueDrain(SharedObjects objects, SharedQueue<Value> queue, Class<E> itemType) {
+  QueueDrain(SharedObjects objects, String name, SharedQueue<Value> queue, Class<E> itemType) {
     this.objects = objects;
     this.queue = queue;
     this.itemType = itemType;
-    get = TypeModel.of(SharedQueue.class, itemType).operation("get");
+    TypeModel model = TypeModel.of(SharedQueue.class, itemType);
+    reader = StoredRecords.of(model, name).converting(model.operation("get").resultReader());
   }
 
   /** Moves some of the next items. Returns how many; 0 if there is none; or {@link #CANNOT_LEASE}. */
@@ -74,7 +76,7 @@ final class QueueDrain<E> {
 
   private E converted(Value item) {
     try {
-      return itemType.cast(get.resultObject(item));
+      return itemType.cast(reader.apply(item));
     } catch (Failed misfit) {
       throw new Failed("TypeError", "the next item does not fit " + itemType.getName() + ", and stays in the queue. "
           + "Use a class that fits, or Value").withCallersStack();

@@ -43,7 +43,7 @@ final class QueueView<E> extends AbstractQueue<E> implements BlockingQueue<E> {
     this.client = client;
     this.name = name;
     queue = client.objects().queue(name, itemType, options);
-    drain = new QueueDrain<>(client.objects(), client.objects().queue(name, Value.class, options), itemType);
+    drain = new QueueDrain<>(client.objects(), name, client.objects().queue(name, Value.class, options), itemType);
   }
 
   // ---------------------------------------------------------------- put

@@ -1,0 +1,107 @@
+package io.holdfast.model;
+
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * How records with Jackson's annotations are written, and how a value that fits several forms is read. The form applies
+ * to a thread, because Jackson passes no argument on to nested conversions.
+ */
+@ApiStatus.Internal
+public enum RecordForm {
+  /** All components in snake case, as version 0.3 wrote them. */
+  PLAIN,
+  /** As the annotations say. Where they cannot be followed, the record is plain. */
+  ANNOTATED,
+  /** As the annotations say. Where they cannot be followed, the record is refused, as in version 0.4. */
+  ANNOTATED_ONLY,
+  /** As the annotations say, and with the components that they hide. Only states have this form. */
+  WITH_HIDDEN;
+
+  private static final String SETTING = System.getProperty("holdfast.valueForms",
+      System.getenv().getOrDefault("HOLDFAST_VALUE_FORMS", ""));
+  private static final ThreadLocal<RecordForm> CURRENT = new ThreadLocal<>();
+
+  /**
+   * Returns the form that the setting of this process selects.
+   *
+   * @throws IllegalArgumentException if the setting is invalid
+   */
+  public static RecordForm configured() {
+    return parse(SETTING);
+  }
+
+  static RecordForm parse(String setting) {
+    return switch (setting) {
+      case "0.3" -> PLAIN;
+      case "0.4", "" -> ANNOTATED;
+      default -> throw new IllegalArgumentException("HOLDFAST_VALUE_FORMS, or the system property holdfast.valueForms, "
+          + "is '" + setting + "'; set it to 0.3 or 0.4, or remove it");
+    };
+  }
+
+  static boolean isSetExplicitly() {
+    return !SETTING.isEmpty();
+  }
+
+  static RecordForm current() {
+    RecordForm form = CURRENT.get();
+    return form == null ? configured() : form;
+  }
+
+  /** Runs a conversion for a class that may be strict. */
+  static <T> T checked(Strictness strictness, Supplier<T> conversion) {
+    return strictness.isStrict() && current() != PLAIN ? ANNOTATED_ONLY.apply(conversion) : conversion.get();
+  }
+
+  /** Runs a conversion in this form. */
+  public <T> T apply(Supplier<T> conversion) {
+    RecordForm outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      return conversion.get();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  /** The same, but returns null if the conversion fails. A user's serializer may throw anything at another form. */
+  <T> T attempt(Supplier<T> conversion) {
+    try {
+      return apply(conversion);
+    } catch (RuntimeException otherForm) {
+      return null;
+    }
+  }
+
+  /** Returns true if reading the value in this form gives an object that has this plain form. */
+  boolean restores(Conversion conversion, Value value, Value plain) {
+    return value != null && isSame(plain, attempt(() -> {
+      Object copy = conversion.toJava(value);
+      return PLAIN.apply(() -> conversion.toValue(copy));
+    }));
+  }
+
+  /** Unlike {@code equals}, this tells 1 from 1.0, sees nanoseconds, and finds NaN again. False for null. */
+  static boolean isSame(Value one, Value other) {
+    if (one == null || other == null || one.getClass() != other.getClass()) {
+      return false;
+    } else if (one instanceof DictValue dict && other instanceof DictValue that) {
+      return dict.entries().size() == that.entries().size()
+          && dict.entries().entrySet().stream().allMatch(e -> isSame(e.getValue(), that.entries().get(e.getKey())));
+    } else if (one instanceof ListValue list && other instanceof ListValue that) {
+      return list.items().size() == that.items().size()
+          && IntStream.range(0, list.items().size()).allMatch(i -> isSame(list.items().get(i), that.items().get(i)));
+    }
+    return one == other || (one instanceof StringValue || one instanceof IntValue || one instanceof SetValue
+        ? one.equals(other) : ValueJson.toText(one).equals(ValueJson.toText(other)));
+  }
+}

@@ -1,0 +1,79 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program with annotated records runs on the data of its release. See {@code src/test/released/odd/values}. */
+class ReleasedValuesIT {
+  private static final Path TABLE = Path.of("src/test/released/odd/values").toAbsolutePath();
+  private static final String V03 = "2fe021ff";
+  private static final String V04 = "49d6d624";
+
+  @TempDir
+  Path directory;
+
+  @LongTest
+  @Test
+  void dataOfVersion03StaysWholeAndIsFoundByComparisons() throws Exception {
+    Map<String, String> expected = recorded(V03);
+    // Where the releases contradict each other, 0.4 decides: the form for other clients, and ambiguous numbers.
+    Map<String, String> later = recorded(V04);
+    expected.replaceAll((step, answer) -> step.endsWith(" form") ? later.getOrDefault(step, answer) : answer);
+    expected.putAll(answers(TABLE.resolve("ambiguous.txt")));
+    assertThat(run(V03, "")).containsAllEntriesOf(expected);
+  }
+
+  @LongTest
+  @Test
+  void dataOfVersion04GivesItsAnswers() throws Exception {
+    assertThat(run(V04, "")).containsAllEntriesOf(recorded(V04));
+  }
+
+  @ReleaseTest
+  @Test
+  void theSettingGivesAllAnswersOfVersion03() throws Exception {
+    assertThat(run(V03, "0.3")).containsAllEntriesOf(recorded(V03));
+  }
+
+  /** A call that a release refused may work now. */
+  private static Map<String, String> recorded(String version) throws Exception {
+    Map<String, String> answers = answers(TABLE.resolve(version + ".txt"));
+    answers.values().removeIf("fails"::equals);
+    // This list stayed empty only because the release refused to append the record.
+    answers.keySet().removeIf(step -> step.endsWith(" restarted.list") && answers.get(step).equals("[]"));
+    assertThat(answers).hasSizeGreaterThan(700);
+    return answers;
+  }
+
+  private static Map<String, String> answers(Path file) throws Exception {
+    Map<String, String> answers = new LinkedHashMap<>();
+    for (String line : Files.readAllLines(file)) {
+      String[] words = line.split(" ", 3);
+      answers.put(words[0] + " " + words[1], words[2]);
+    }
+    return answers;
+  }
+
+  private Map<String, String> run(String version, String setting) throws Exception {
+    List<String> java = HostJvm.command();
+    java.subList(java.indexOf("-cp"), java.size()).clear();
+    java.addAll(List.of("-cp", HostJvm.CLASS_PATH + File.pathSeparator + "classes", "OddValues", "use", "data", "out"));
+    for (List<String> command : List.of(List.of("tar", "-xzf", TABLE.resolve(version + ".tar.gz").toString()), java)) {
+      Ended ended = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+    }
+    return answers(directory.resolve("out"));
+  }
+}

@@ -1,0 +1,166 @@
+package io.holdfast.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.type.TypeBindings;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import io.holdfast.actor.Strict;
+import io.holdfast.model.AnnotatedRecordTest.Card;
+import io.holdfast.model.AnnotatedRecordTest.Cards;
+import io.holdfast.model.AnnotatedRecordTest.Forms;
+import io.holdfast.model.AnnotatedRecordTest.Swapped;
+import io.holdfast.types.SharedValue;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Annotations lose nothing that is stored, and show nothing that they hide to others. */
+class RecordFormTest {
+  @Strict
+  static class StrictClass {
+  }
+
+  record Term(@JsonSerialize(converter = InSeconds.class) @JsonDeserialize(converter = InMillis.class) Long millis) {
+  }
+
+  static final class InSeconds extends StdConverter<Long, Double> {
+    @Override
+    public Double convert(Long millis) {
+      return millis / 1000.0;
+    }
+  }
+
+  static final class InMillis extends StdConverter<Double, Long> {
+    @Override
+    public Long convert(Double seconds) {
+      return Math.round(seconds * 1000);
+    }
+  }
+
+  record Purchase(@JsonProperty("orderId") int orderId, @JsonIgnore String code) {
+  }
+
+  record Timed(@JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss") Instant at) {
+  }
+
+  @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+  record InArray(int number) {
+  }
+
+  record Clashing(@JsonProperty("x") int a, @JsonProperty("x") int b) {
+  }
+
+  sealed interface CardFact {
+  }
+
+  record CardAdded(Card card) implements CardFact {
+  }
+
+  record CardsKept(List<Card> cards) implements CardFact {
+  }
+
+  private static DictValue json(String text) {
+    return (DictValue) ValueJson.fromText(text.replace('\'', '"'));
+  }
+
+  private static DictValue store(Class<?> owner, Record before, Record after) {
+    StateModel model = StateModel.ofActor(owner, after.getClass());
+    return model.requireStorable(model.write(() -> after, model.write(() -> before))).parts();
+  }
+
+  static Stream<List<Record>> changes() {
+    return Stream.of(List.of(new Card("a", null), new Card("a", "123")),
+        List.of(new Purchase(1, null), new Purchase(1, "x")),
+        List.of(new Timed(Instant.EPOCH), new Timed(Instant.ofEpochMilli(1))),
+        List.of(new InArray(1), new InArray(2)), List.of(new Swapped("", ""), new Swapped("a", "b")),
+        List.of(new Clashing(0, 0), new Clashing(1, 2)),
+        List.of(new Cards(Set.of(), Map.of()), new Cards(Set.of(), Map.of(new Card("a", "123"), 1))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  void aStateIsStoredWholeOrRefusedIfItsClassIsStrict(List<Record> change) {
+    Record after = change.get(1);
+    assertThat(StateModel.toJava(store(Object.class, change.get(0), after), after.getClass())).isEqualTo(after);
+    assertThat(StateModel.toJava(StateModel.toValue(after), after.getClass())).isEqualTo(after);
+    assertThatThrownBy(() -> store(StrictClass.class, change.get(0), after))
+        .hasMessageFindingMatch("cannot be kept|swap the names|Conflicting|Multiple");
+  }
+
+  @Test
+  void aStrictClassKeepsAHiddenComponentThatWasStored() {
+    assertThat(store(StrictClass.class, new Card("a", "1"), new Card("b", "1")))
+        .isEqualTo(json("{'name':'b','cvv':'1'}"));
+  }
+
+  @Test
+  void aHiddenComponentLeavesTheOtherNamesAndOnlyAStateHasIt() {
+    DictValue stored = store(Object.class, new Purchase(0, "x"), new Purchase(1, "x"));
+    assertThat(stored).isEqualTo(json("{'orderId':1,'code':'x'}"));
+    assertThat(JavaValues.toJava(stored, Purchase.class)).isEqualTo(new Purchase(1, null));
+  }
+
+  @Test
+  void theKindOfANumberShowsTheFormOfAState() {
+    for (RecordForm form : List.of(RecordForm.PLAIN, RecordForm.ANNOTATED)) {
+      for (String stored : List.of("{'millis':31000}", "{'millis':31.0}")) {
+        assertThat(form.apply(() -> StateModel.toJava(json(stored), Term.class))).isEqualTo(new Term(31_000L));
+      }
+    }
+  }
+
+  @Test
+  void aHiddenComponentGoesBackOnlyToTheContainerThatHadOne() {
+    TypeModel type = TypeModel.of(SharedValue.class, Card.class);
+    OperationModel set = type.operation("set");
+    Value old = json("{'name':null,'cvv':'1'}");
+    Object[] card = {StoredRecords.of(type, "old cards").converting(type.operation("get").converter()).apply(old)};
+    assertThat(StoredRecords.of(type, "old cards").arguments(set, card).value(0)).isEqualTo(old);
+    assertThat(StoredRecords.of(type, "public cards").arguments(set, card).value(0))
+        .isEqualTo(JavaValues.toValue(card[0])).isEqualTo(json("{'name':null}"));
+  }
+
+  @Test
+  void aSnapshotOfADeclaredTypeKeepsWhatItsReplayHasRead() {
+    CardAdded added = (CardAdded) new RecordShape(CardAdded.class).toJava(json("{'card':{'name':'a','cvv':'1'}}"));
+    assertThat(new RecordShape(CardsKept.class).toValue(new CardsKept(List.of(added.card()))))
+        .isEqualTo(json("{'cards':[{'name':'a','cvv':'1'}]}"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.holdfast.model.AnnotatedRecordTest#others")
+  void withTheSettingRecordsArePlainAndTheAnnotatedFormIsStillRead(Forms forms) {
+    RecordForm form = RecordForm.parse("0.3");
+    Value annotated = JavaValues.toValue(forms.record());
+    Conversion typed = new Conversions(Conversions.TypeUse.ANY)
+        .of(forms.record().getClass(), TypeBindings.emptyBindings());
+    assertThat(form.apply(() -> typed.toValue(forms.record()))).isEqualTo(json(forms.released()));
+    assertThat(JavaValues.toValue(form.apply(() -> JavaValues.toJava(annotated, forms.record().getClass()))))
+        .isEqualTo(annotated);
+  }
+
+  @Test
+  void entriesIgnoreTheSetting() {
+    assertThat(RecordForm.PLAIN.apply(() -> EntryModel.of(Term.class).toValue(new Term(31_000L))))
+        .isEqualTo(json("{'millis':31.0}"));
+  }
+
+  @Test
+  void anUnknownSettingIsRefused() {
+    assertThatThrownBy(() -> RecordForm.parse("0.5")).hasMessageContainingAll("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
+  }
+}
