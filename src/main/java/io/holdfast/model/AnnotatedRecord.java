@@ -167,7 +167,7 @@ final class AnnotatedRecord implements Conversion {
 
   void warnOfHiddenPart(Object record) {
     if (!RecordForm.isSetExplicitly() && hidden.stream().anyMatch(index -> plain.part(record, index) != null)) {
-      warn("A component of " + name + " is not stored, because an annotation hides it. Version 0.3 stored it. Set "
+      warn("An annotation hides a component of " + name + ", so it may not be stored. Version 0.3 stored it. Set "
           + "HOLDFAST_VALUE_FORMS=0.3 to store it, or 0.4 to turn this warning off.");
     }
   }

@@ -47,6 +47,14 @@ class ReleasedValuesIT {
     assertThat(run(V03, "0.3")).containsAllEntriesOf(recorded(V03));
   }
 
+  @LongTest
+  @Test
+  void serveRefusesAnUnknownValueOfTheSetting() throws Exception {
+    Ended ended = HoldfastProcess.start(directory, Map.of("HOLDFAST_VALUE_FORMS", "3"), "serve", "--check").ended();
+    assertThat(ended.code()).isEqualTo(2);
+    assertThat(ended.onlyError()).contains("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
+  }
+
   /** A call that a release refused may work now. */
   private static Map<String, String> recorded(String version) throws Exception {
     Map<String, String> answers = answers(TABLE.resolve(version + ".txt"));

@@ -14,6 +14,7 @@ import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.model.Names;
+import io.holdfast.model.RecordForm;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -157,6 +158,11 @@ public final class ServeCommand implements CliCommand {
       Thread reader = new Thread(() -> endWith(terminal.in()), "end-with-input");
       reader.setDaemon(true);
       reader.start();
+    }
+    try {
+      RecordForm.configured();
+    } catch (IllegalArgumentException invalid) {
+      throw new UsageException(invalid.getMessage());
     }
     Settings settings = settings(terminal);
     List<NamePattern> removed = new ArrayList<>();
