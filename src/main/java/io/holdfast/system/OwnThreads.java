@@ -52,6 +52,7 @@ public enum OwnThreads {
   public <T> Future<T> run(Context context, Callable<T> task) {
     ContextInternal caller = (ContextInternal) context;
     Promise<T> outcome = caller.promise();
+    keepProcessAlive(caller);
     pool.execute(() -> {
       try {
         callIn(caller, task).onComplete(outcome);
@@ -60,6 +61,15 @@ public enum OwnThreads {
       }
     });
     return outcome.future();
+  }
+
+  /** These threads are daemons, and Vert.x starts the thread of an event loop only for its first task. */
+  private static void keepProcessAlive(ContextInternal caller) {
+    try {
+      caller.nettyEventLoop().execute(() -> { });
+    } catch (RejectedExecutionException closed) {
+      // Vert.x is closed, so the process may end.
+    }
   }
 
   private static <T> Future<T> callIn(ContextInternal context, Callable<T> task) {
