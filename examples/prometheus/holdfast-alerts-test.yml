@@ -42,7 +42,20 @@ tests:
       - {series: 'jvm_memory_used_bytes{job="holdfast", instance="b", area="heap", id="old"}', values: '900x5 200 900x9'}
       - {series: 'holdfast_journal_disk_free_bytes{job="holdfast", instance="a"}', values: '9000x60'}
       - {series: 'holdfast_journal_disk_free_bytes{job="holdfast", instance="b"}', values: '9000-100x60'}
+      - {series: 'holdfast_journal_damage_total{job="holdfast", instance="a"}', values: '0x5 1x20'}
+      - {series: 'holdfast_journal_failed_snapshots{job="holdfast", instance="a"}', values: '1x3 0x20'}
+      - {series: 'holdfast_journal_failed_snapshots{job="holdfast", instance="b"}', values: '1+1x20'}
     alert_rule_test:
+      - alertname: HoldfastDamagedFile
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: holdfast, instance: a}
+            exp_annotations: {summary: "a has found a damaged file: run 'holdfast top', and check its disk"}
+      - alertname: HoldfastSnapshotsFail
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: holdfast, instance: b}
+            exp_annotations: {summary: "The snapshots of b fail, so its log keeps growing: run 'holdfast top'"}
       - alertname: HoldfastVoterLost
         eval_time: 3m
         exp_alerts: []

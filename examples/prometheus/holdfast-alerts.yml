@@ -38,6 +38,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} needs {{ $value | humanizeDuration }} to store an entry of its journal"
 
+      - alert: HoldfastDamagedFile
+        expr: holdfast_journal_damaged_files > 0 or increase(holdfast_journal_damage_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has found a damaged file: run 'holdfast top', and check its disk"
+
+      - alert: HoldfastSnapshotsFail
+        expr: holdfast_journal_failed_snapshots > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The snapshots of {{ $labels.instance }} fail, so its log keeps growing: run 'holdfast top'"
+
       # The heap in use includes garbage, so it must stay high for a while.
       - alert: HoldfastHeapNearLimit
         expr: >-

@@ -28,8 +28,8 @@ final class ActorCell {
   long dueMs = ActorData.NEVER;
   /** Its reminders that are due and are tried again, by name. Replaced, never changed. */
   Map<String, ReminderCall.Retry> retries = Map.of();
-  /** As the file was given it last; null if it never was. */
-  IdleActor.Keys onDisk;
+  /** Whether the file was ever given it. */
+  boolean onDisk;
   /** Its bytes in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
   /** How many of its messages the relay has, which refer to this cell. Written under the relay's lock. */

@@ -46,7 +46,11 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     }
 
     /** See {@link Scratch#lost}. */
-    default void lost(IOException why) {
+    default void lost(Path file, IOException why) {
+    }
+
+    /** See {@link Scratch#forgetLoss}. */
+    default void forgetLoss(Path file) {
     }
   }
 
@@ -69,8 +73,13 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
       }
 
       @Override
-      public void lost(IOException why) {
-        scratch.lost(why);
+      public void lost(Path file, IOException why) {
+        scratch.lost(file, why);
+      }
+
+      @Override
+      public void forgetLoss(Path file) {
+        scratch.forgetLoss(file);
       }
     };
     Executor writer = thread("actor-writer");

@@ -1,14 +1,15 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.CompactFile.Aim;
-import io.holdfast.actor.IdleActor.Keys;
 import io.holdfast.journal.Replica.Captured;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Changes wait in the heap until a {@link #flush} has written all of them, so a failure loses none. What the file
  * says of an actor counts only while the heap does not have that actor. Methods that read or write block, and throw
- * {@link UncheckedIOException}; event loops use {@link #soon} and {@link #inBackground}.
+ * {@link UncheckedIOException}, also for a damaged block; event loops use {@link #soon} and {@link #inBackground}.
  */
 final class ActorFile {
   private static final Logger log = LoggerFactory.getLogger(ActorFile.class);
@@ -54,8 +55,8 @@ final class ActorFile {
   record Named(String name, Long incarnation) {
   }
 
-  /** Either may be null. */
-  private record Change(Keys before, IdleActor after) {
+  /** @param after null if the actor was removed */
+  private record Change(String name, long incarnation, IdleActor after) {
   }
 
   private final ActorDisk disk;
@@ -66,10 +67,14 @@ final class ActorFile {
   private final ReadWriteLock opening = new ReentrantReadWriteLock(); // whoever uses the maps has its read lock
   private final Object flushing = new Object();
   private final AtomicBoolean isUpkeepPlanned = new AtomicBoolean();
+  private final Set<String> endedReminders = new HashSet<>(); // keys that the file may still have; guarded by flushing
   private long dataBytes; // as the disk was told; this and the next: guarded by flushing
   private boolean isBusy; // whether there was a flush since upkeep began last
-  private Path path; // this and the next: guarded by opening; null until they are needed
+  private volatile Path path; // this and the next two: changed under opening; null until they are needed
+  private BlockSums sums;
   private ActorMaps maps;
+  private volatile boolean isLost;
+  private volatile boolean mayHaveAll;
   private volatile boolean hasChanged; // ever
   private volatile boolean isBehind; // whether changes have come since the latest flush began
   private volatile boolean isUsed;
@@ -133,21 +138,21 @@ final class ActorFile {
 
   // ---------------------------------------------------------------- writing
 
-  /** Does not block. @param before as it was put last; null if it never was */
-  void put(Keys before, IdleActor actor) {
+  /** Does not block. */
+  void put(IdleActor actor) {
     synchronized (changes) {
       hasChanged = true;
-      changes.add(new Change(before, actor));
+      changes.add(new Change(actor.name(), actor.incarnation(), actor));
       highest = Math.max(highest, actor.incarnation());
       latestEarliestMs = Math.max(latestEarliestMs, actor.summary().earliestMs());
     }
   }
 
   /** Does not block. From now on, no read finds the actor. */
-  void remove(Keys actor) {
-    removed.add(actor.incarnation());
+  void remove(String name, long incarnation) {
+    removed.add(incarnation);
     synchronized (changes) {
-      changes.add(new Change(actor, null));
+      changes.add(new Change(name, incarnation, null));
     }
     flushLater();
   }
@@ -199,7 +204,7 @@ final class ActorFile {
       changes.subList(0, batch.size()).clear();
     }
     afterReads(() -> batch.stream().filter(change -> change.after == null) // an earlier read may have seen them
-        .forEach(change -> removed.remove(change.before.incarnation())));
+        .forEach(change -> removed.remove(change.incarnation)));
     isUsed = true;
     if (trouble != null) {
       trouble = null;
@@ -219,27 +224,30 @@ final class ActorFile {
 
   /** In the order of each map's keys, so that each page is written once. */
   private Void write(ActorMaps open, List<Change> batch, EntryStore.Flush ofEntries) {
-    Map<Long, IdleActor> actors = new TreeMap<>();
+    Map<Long, Change> actors = new TreeMap<>();
     Map<String, Long> names = new TreeMap<>();
     Map<String, Long> reminders = new TreeMap<>();
-    for (Change change : batch) {
-      Keys keys = change.after == null ? change.before : change.after.keys();
-      actors.put(keys.incarnation(), change.after);
-      if (change.before == null || change.after == null) {
-        names.put(nameKey(keys), change.after == null ? null : keys.incarnation());
+    batch.forEach(change -> actors.put(change.incarnation, change));
+    actors.forEach((key, change) -> {
+      byte[] before = change.after == null ? open.actors.remove(key) : open.actors.put(key, change.after.encode());
+      long remindedMs = before == null ? ActorData.NEVER : IdleActor.summary(ByteBuffer.wrap(before)).reminderMs();
+      if (remindedMs != ActorData.NEVER) {
+        endedReminders.add(reminderKey(change, remindedMs));
       }
-      if (change.before != null && change.before.reminderMs() != ActorData.NEVER) {
-        reminders.put(reminderKey(change.before), null);
+      if (before == null || change.after == null || trouble != null) { // a failed flush may have left it without a name
+        names.put(nameKey(change), change.after == null ? null : key);
       }
-      if (change.after != null && keys.reminderMs() != ActorData.NEVER) {
-        reminders.put(reminderKey(keys), change.after.summary().earliestMs());
+      if (change.after != null && change.after.summary().reminderMs() != ActorData.NEVER) {
+        reminders.put(reminderKey(change, change.after.summary().reminderMs()), change.after.summary().earliestMs());
       }
-    }
-    actors.forEach((key, actor) -> set(open, open.actors, key, actor == null ? null : actor.encode()));
+      commitIfDue(open);
+    });
+    endedReminders.forEach(key -> reminders.putIfAbsent(key, null));
     names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
     reminders.forEach((key, earliestMs) -> set(open, open.reminders, key, earliestMs));
     ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
     open.commit(this::takeRoom);
+    endedReminders.clear();
     report(open.dataBytes());
     return null;
   }
@@ -251,6 +259,10 @@ final class ActorFile {
     } else {
       map.put(key, value);
     }
+    commitIfDue(open);
+  }
+
+  private void commitIfDue(ActorMaps open) {
     if (open.shouldCommit()) {
       open.commit(this::takeRoom);
     }
@@ -261,12 +273,12 @@ final class ActorFile {
     dataBytes = bytes;
   }
 
-  private static String nameKey(Keys actor) {
+  private static String nameKey(Change actor) {
     return actor.name() + END + Long.toString(actor.incarnation(), Character.MAX_RADIX);
   }
 
-  private static String reminderKey(Keys actor) {
-    return HEX.toHexDigits(actor.reminderMs() ^ Long.MIN_VALUE) + nameKey(actor);
+  private static String reminderKey(Change actor, long atMs) {
+    return HEX.toHexDigits(atMs ^ Long.MIN_VALUE) + nameKey(actor);
   }
 
   /** No flush runs meanwhile. */
@@ -295,12 +307,13 @@ final class ActorFile {
   }
 
   /** Begins with a copy of this file, which was of this version of the maps. @param taker hears of each actor */
-  void takeOver(Path kept, long version, Consumer<IdleActor.Head> taker) throws IOException {
+  void takeOver(Path kept, long version, BlockSums itsSums, Consumer<IdleActor.Head> taker) throws IOException {
     synchronized (flushing) {
       hasChanged = true;
       path = disk.space().newFile();
       disk.space().takeRoom(Files.size(kept));
       Files.copy(kept, path);
+      sums = itsSums;
       isUsed = true;
       if (with(ActorMaps::version) < version) {
         throw new IOException("the file of its actors has lost changes");
@@ -315,6 +328,64 @@ final class ActorFile {
         }
         return open.dataBytes();
       }));
+    }
+  }
+
+  // ---------------------------------------------------------------- damage
+
+  /** Whether a part of the file was found damaged or unreadable. Its other parts can still be used. */
+  boolean isLost() {
+    return isLost;
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Reports damage, unless that file has been replaced or given up meanwhile. */
+  void lost(Path file, IOException why) {
+    opening.readLock().lock();
+    try {
+      if (!isClosed && file != null && path != null && file.getFileName().equals(path.getFileName())) {
+        isLost = true;
+        disk.space().lost(path, why);
+      }
+    } finally {
+      opening.readLock().unlock();
+    }
+  }
+
+  /** Whether the file may have actors that it was never given, because it comes from a rebuild. */
+  boolean mayHaveAll() {
+    return mayHaveAll;
+  }
+
+  /** Replaces the file with one that is made while no flush runs. See {@link ActorFileRepair#rebuild}. */
+  void replace(Supplier<ActorFile> rebuild) {
+    synchronized (flushing) {
+      mayHaveAll = true;
+      entries.takeOver(true);
+      ActorFile rebuilt = rebuild.get();
+      rebuilt.whileUnchanged(() -> afterReads(() -> exchange(rebuilt)));
+      flush();
+    }
+  }
+
+  /** The other one gets the damaged file, and deletes it when it is closed. */
+  private void exchange(ActorFile other) {
+    Path damaged = path;
+    ActorMaps damagedMaps = maps;
+    other.isClosed = true;
+    path = other.path;
+    sums = other.sums;
+    maps = other.maps;
+    other.path = damaged;
+    other.maps = damagedMaps;
+    isUsed = true;
+    isLost = false;
+    disk.space().forgetLoss(damaged);
+    synchronized (changes) {
+      highest = Math.max(highest, other.highest);
     }
   }
 
@@ -472,11 +543,12 @@ final class ActorFile {
   }
 
   private <T> T readAgain(Function<ActorMaps, T> task) {
+    Path file = path;
     try {
       return with(task);
     } catch (UncheckedIOException e) {
-      if (!isClosed && !(e.getCause().getCause() instanceof OutOfMemoryError)) {
-        disk.space().lost(new IOException(e.getMessage(), e));
+      if (!(e.getCause().getCause() instanceof OutOfMemoryError)) {
+        lost(file, new IOException(e.getMessage(), e));
       }
       throw e;
     }
@@ -484,9 +556,10 @@ final class ActorFile {
 
   // ---------------------------------------------------------------- opening and closing
 
-  /** After any failure, also for want of heap, the maps are opened again as they were committed last. */
+  /** After a failure within the store, even for want of heap, the maps are opened again as last committed. */
   private <T> T with(Function<ActorMaps, T> task) {
     ActorMaps open = null;
+    Path file = path;
     try {
       open = lockOpen();
       try {
@@ -494,15 +567,18 @@ final class ActorFile {
       } finally {
         opening.readLock().unlock();
       }
-    } catch (UncheckedIOException noRoom) {
-      throw noRoom;
     } catch (IOException | RuntimeException | Error e) {
-      if (open != null) {
-        open.close();
-      }
       Throwable cause = e;
       while (cause.getCause() != null) {
         cause = cause.getCause();
+      }
+      if (cause instanceof BlockSums.DamagedBlock damage) {
+        lost(file, damage);
+      }
+      if (e instanceof UncheckedIOException noRoomOrDamage) {
+        throw noRoomOrDamage;
+      } else if (open != null) {
+        open.close();
       }
       throw new UncheckedIOException(cause.toString(), new IOException(e));
     }
@@ -535,18 +611,21 @@ final class ActorFile {
     if (!isUsed) { // all that it had is still among the changes
       delete();
       path = disk.space().newFile();
+      sums = new BlockSums();
     }
     try {
-      maps = new ActorMaps(new CompactFile(path, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt())),
+      maps = new ActorMaps(new CompactFile(path, sums, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt())),
           isUsed ? maps : null);
     } catch (IOException emptied) { // also a write may find that out
-      disk.space().lost(emptied);
+      lost(path, emptied);
       throw emptied;
     }
   }
 
   private void delete() throws IOException {
     if (path != null) {
+      isLost = false;
+      disk.space().forgetLoss(path);
       Files.deleteIfExists(path);
     }
   }

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -74,8 +75,13 @@ final class ActorMaps {
   /** @param before the maps that had this file last; null if it is new */
   ActorMaps(CompactFile file, ActorMaps before) throws IOException {
     this.file = file;
-    store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().autoCommitBufferSize(0).keysPerPage(32)
-        .open();
+    try {
+      store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().autoCommitBufferSize(0).keysPerPage(32)
+          .open();
+    } catch (UncheckedIOException damaged) { // the store closes its file only after exceptions of its own
+      file.close();
+      throw damaged;
+    }
     try {
       committed = store.getCurrentVersion();
       if (before != null && committed < before.committed) {

@@ -76,9 +76,9 @@ final class ActorSpill {
 
   void removed(ActorCell cell) {
     withdraw(cell);
-    if (cell.onDisk != null) {
-      file.remove(cell.onDisk);
-      cell.onDisk = null;
+    if (cell.onDisk || cell.isStored && file.mayHaveAll()) {
+      file.remove(cell.name, cell.incarnation);
+      cell.onDisk = false;
       removalBytes += REMOVAL_BYTES;
       writeIfDue();
     }
@@ -100,9 +100,8 @@ final class ActorSpill {
       ActorCell cell = next.getKey();
       restingBytes -= next.getValue();
       eldest.remove();
-      IdleActor actor = new IdleActor(cell.idle, cell.summary());
-      file.put(cell.onDisk, actor);
-      cell.onDisk = actor.keys();
+      file.put(new IdleActor(cell.idle, cell.summary()));
+      cell.onDisk = true;
       writing.put(cell, cell.idle);
     }
     flush();
@@ -208,11 +207,11 @@ final class ActorSpill {
   private ActorCell enter(List<IdleActor> found) {
     IdleActor actor = found.get(0);
     byte[] read = actor.encode();
-    ActorCell cell = table.add(actor.state(), actor.summary(), actor.keys());
+    ActorCell cell = table.add(actor.state(), actor.summary(), true);
     cell.asRead = read;
     cell.counts.onDisk.addAndGet(-found.size());
     for (IdleActor earlier : found.subList(1, found.size())) {
-      file.remove(earlier.keys());
+      file.remove(earlier.name(), earlier.incarnation());
       EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
       table.totals().add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }

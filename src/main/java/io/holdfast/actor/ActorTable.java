@@ -19,6 +19,7 @@ import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
+import io.holdfast.system.StopSteps;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -228,13 +229,17 @@ public final class ActorTable {
 
   /** Tells the operator. @return the error for the calls of an actor that could not be read */
   Unavailable unreadable(Throwable why) {
-    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); try again, and restart "
-        + "this host if it goes on. The journal has all of them";
-    if (unreadable == null) {
+    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); try again in a moment. "
+        + "The host rebuilds a damaged file from its journal, and 'holdfast top' says if it cannot";
+    if (unreadable == null && !file.isLost()) { // the journal reports a lost file, and its repair
       log.warn(what, why);
+      unreadable = what;
     }
-    unreadable = what;
     return new Unavailable("the call did not run: " + what);
+  }
+
+  void isReadableAgain() {
+    unreadable = null;
   }
 
   boolean remindsFromDisk(long atMs, long wallMs) {
@@ -294,7 +299,7 @@ public final class ActorTable {
   }
 
   /** Adds an actor that the journal has, and the totals have counted. */
-  ActorCell add(Captured state, Summary summary, IdleActor.Keys onDisk) {
+  ActorCell add(Captured state, Summary summary, boolean onDisk) {
     String name = state.made().object();
     ActorCell cell = new ActorCell(name, state.made().incarnation(), shardOf(name), summary);
     cell.idle = state;
@@ -437,6 +442,7 @@ public final class ActorTable {
         + ActorClasses.missingTasks(task) + "."));
     classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
     return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
+        .filter(what -> !file.isLost()) // the journal reports that, with its repair
         .map(what -> "I" + what.substring(1) + ".")).toList();
   }
 
@@ -478,6 +484,10 @@ public final class ActorTable {
   /** Adds the names of the objects that loaded actors refer to. @param byActor thread-safe */
   public Future<?> references(Map<String, Set<String>> byActor) {
     return onEachShard(shard -> shard.references(byActor));
+  }
+
+  Future<?> afterRunningTurns() {
+    return onEachShard(shard -> { });
   }
 
   private Future<?> onEachShard(Consumer<ActorShard> task) {
@@ -562,10 +572,8 @@ public final class ActorTable {
   /** Ends all actors here: their calls fail with this reason. Nothing is sent or reminded any more. */
   public Future<?> close(HoldfastException reason) {
     closed = reason;
-    relay.close();
-    stopListening.run();
-    shards.get(0).loop().run(reminders::close);
-    return onEachShard(shard -> shard.close(reason)).eventually(file::close);
+    return new StopSteps().run(relay::close).run(stopListening).run(() -> firstLoop().run(reminders::close))
+        .await(() -> onEachShard(shard -> shard.close(reason))).await(file::close).done();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.holdfast.actor;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ class CompactFile extends SingleFileStore {
   static final int SLICE_BYTES = 1 << 20;
   /** See {@link #watchWrites}. */
   static final int WATCHED_BYTES = 64 << 10;
-  private static final int BLOCK_BYTES = 4_096;
+  private static final int BLOCK_BYTES = BlockSums.BLOCK_BYTES;
   /** No work is spent on so little. */
   private static final long SLACK_BYTES = 2L * SLICE_BYTES;
   /** A chunk is free a few commits after its last page. More steps than this without a gain are in vain. */
@@ -48,6 +50,7 @@ class CompactFile extends SingleFileStore {
     }
   }
 
+  final BlockSums sums;
   private final Map<Integer, Long> emptied = new HashMap<>(); // by chunk: what was in use at the latest try
   private List<SFChunk> toEmpty = List.of();
   private List<SFChunk> toMove = List.of();
@@ -56,8 +59,9 @@ class CompactFile extends SingleFileStore {
   private volatile BitSet written; // null unless somebody watches
   private long beganAt; // the version; what compaction has written since would gain nothing by another copy
 
-  CompactFile(Path file, int cacheMegabytes) {
+  CompactFile(Path file, BlockSums sums, int cacheMegabytes) {
     super(new HashMap<>(Map.of("cacheSize", cacheMegabytes, "cacheConcurrency", 2)));
+    this.sums = sums;
     open(file.toAbsolutePath().toString(), false, (char[]) null);
   }
 
@@ -82,7 +86,26 @@ class CompactFile extends SingleFileStore {
     if (parts != null) {
       parts.set((int) (position / WATCHED_BYTES), (int) ((position + bytes.remaining()) / WATCHED_BYTES) + 1);
     }
-    super.writeFully(chunk, position, bytes);
+    sums.write(position, bytes, () -> writeBlocks(position, bytes));
+  }
+
+  void writeBlocks(long position, ByteBuffer bytes) {
+    super.writeFully(null, position, bytes);
+  }
+
+  @Override
+  public ByteBuffer readFully(SFChunk chunk, long position, int length) {
+    try {
+      return sums.read((from, whole) -> super.readFully(chunk, from, whole), position, length);
+    } catch (IOException damaged) {
+      throw new UncheckedIOException(damaged.getMessage(), damaged);
+    }
+  }
+
+  @Override
+  public void truncate(long size) {
+    sums.truncate(size);
+    super.truncate(size);
   }
 
   /** About what the pages take that are in use. */

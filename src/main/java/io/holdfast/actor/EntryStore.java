@@ -102,7 +102,7 @@ final class EntryStore {
     flushIfDue();
   }
 
-  /** The file is that of a checkpoint. */
+  /** The file is that of a checkpoint, or will be rebuilt from the journal. */
   synchronized void takeOver(boolean hasEntries) {
     isOnDisk = hasEntries;
   }

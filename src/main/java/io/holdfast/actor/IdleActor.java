@@ -18,16 +18,8 @@ record IdleActor(Captured state, Summary summary) {
   private static final int AROUND_PART = 64;
   private static final int SUMMARY_BYTES = 5 * Long.BYTES;
 
-  /** All that it takes to find the entries of an actor in the file. */
-  record Keys(String name, long incarnation, long reminderMs) {
-  }
-
   /** What a start has to know of an actor that stays on disk. */
   record Head(String name, long incarnation, long factNumber, Summary summary) {
-  }
-
-  Keys keys() {
-    return new Keys(name(), incarnation(), summary.reminderMs());
   }
 
   String name() {
@@ -80,7 +72,7 @@ record IdleActor(Captured state, Summary summary) {
         summary);
   }
 
-  private static Summary summary(ByteBuffer in) {
+  static Summary summary(ByteBuffer in) {
     return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
   }
 

@@ -62,6 +62,7 @@ public final class ReplayedActors {
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
   private long restingBytes;
   private boolean isOfCheckpoint;
+  private boolean isOnlyForFile;
   private volatile long size;
 
   /**
@@ -152,8 +153,8 @@ public final class ReplayedActors {
       totals.add(actor.name(), actor.summary(), Summary.NOTHING);
       size--;
       EntryFacts.forget(actor.entries(), incarnation, file.entries());
-      if (actor.onDisk != null) {
-        file.remove(actor.onDisk);
+      if (actor.onDisk) {
+        file.remove(actor.name(), incarnation);
         restingBytes += REMOVAL_BYTES;
         writeIfDue();
       }
@@ -187,7 +188,7 @@ public final class ReplayedActors {
       Summary before = actor.summary();
       actor.pack(lives);
       totals.add(actor.name(), before, actor.summary());
-      if (file.disk().exists() && actor.mayLeave()) {
+      if (file.disk().exists() && (isOnlyForFile ? actor.packed().facts() != null : actor.mayLeave())) {
         resting.add(actor);
         restingBytes += IdleActor.weigh(actor.packed());
       }
@@ -204,13 +205,15 @@ public final class ReplayedActors {
   /** If the disk takes nothing, the actors stay in the heap for as long as they fit. */
   private void writeIfDue() {
     long dueBytes = file.disk().idleBytes() / layout.get().count();
-    if (restingBytes <= (file.trouble() == null ? dueBytes : Math.max(dueBytes, RETRY_BYTES))) {
-      return;
+    if (restingBytes > (file.trouble() == null ? dueBytes : Math.max(dueBytes, RETRY_BYTES))) {
+      write();
     }
+  }
+
+  private void write() {
     for (StoredActor actor : resting) {
-      IdleActor idle = new IdleActor(actor.packed(), actor.summary());
-      file.put(actor.onDisk, idle);
-      actor.onDisk = idle.keys();
+      file.put(new IdleActor(actor.packed(), actor.summary()));
+      actor.onDisk = true;
     }
     unwritten.addAll(resting);
     resting.clear();
@@ -229,6 +232,17 @@ public final class ReplayedActors {
       totals.of(actor.name()).onDisk.incrementAndGet();
     }
     unwritten.clear();
+  }
+
+  /** Runs a replay whose only result is the file, which gets all actors and entries. */
+  synchronized void fillFile(Runnable replay) {
+    isOnlyForFile = true;
+    replay.run();
+    packAllBut(0);
+    write();
+    do {
+      file.flush();
+    } while (!file.entries().isEmpty() || !file.entries().forgotten().isEmpty());
   }
 
   // ---------------------------------------------------------------- when all are replayed

@@ -33,8 +33,8 @@ public final class StoredActor {
   /** A broken actor is listed, too. */
   private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0);
 
-  /** As the file was given it last; null if it never was. */
-  IdleActor.Keys onDisk;
+  /** Whether the file was ever given it. */
+  boolean onDisk;
   private final Made made;
   private Captured packed; // null before its first record, and while it has a runtime
   private Summary summary = Summary.NOTHING; // this and the next: as of its packing
@@ -51,7 +51,7 @@ public final class StoredActor {
     this(read.state().made());
     packed = read.state();
     summary = read.summary();
-    onDisk = read.keys();
+    onDisk = true;
   }
 
   /** The type under which the journal has all actors. */

@@ -190,13 +190,14 @@ public final class Host implements Shareable {
     if (journal.durable()) {
       JournalMeter ofAll = new JournalMeter();
       metrics.journal(() -> layout().isDivided() ? ofAll.sum(partitions.loads()) : journal.load());
+      metrics.disk(partitions::health);
       metrics.gauge("holdfast.queues.on.disk.bytes", "Scratch files of long queues on this host",
           partitions::spilledBytes);
     }
     QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
-        ledgers.own(), rates, () -> notReady().orElse(null),
+        ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);

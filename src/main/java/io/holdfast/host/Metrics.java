@@ -4,6 +4,7 @@ import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.monitor.TypeMeter;
+import io.holdfast.journal.DiskHealth;
 import io.holdfast.journal.JournalLoad;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Clock;
@@ -85,6 +86,15 @@ public final class Metrics {
         () -> load.get().map(JournalLoad::waitingBytes).orElse(0L));
     gauge("holdfast.journal.disk.free.bytes", "Free space of the journal's disk on this host",
         () -> load.get().map(journal -> (double) journal.freeBytes()).orElse(Double.NaN));
+  }
+
+  void disk(Supplier<DiskHealth> health) {
+    gauge("holdfast.journal.damaged.files", "Damaged files that this host has not replaced yet",
+        () -> health.get().damagedFiles());
+    FunctionCounter.builder("holdfast.journal.damage", health, disk -> disk.get().damageFound())
+        .description("Files that were found damaged").register(registry);
+    gauge("holdfast.journal.failed.snapshots", "Snapshots that have failed since the last one that was written",
+        () -> health.get().failedSnapshots());
   }
 
   private void count(String meter, String description, String entrance, ToLongFunction<EntranceStats> count) {

@@ -10,6 +10,7 @@ public class BadJournal extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private boolean isOfSettings;
+  private boolean isOfDamage;
 
   public BadJournal(String message) {
     super(message);
@@ -25,6 +26,19 @@ public class BadJournal extends RuntimeException {
     BadJournal bad = new BadJournal(message);
     bad.isOfSettings = true;
     return bad;
+  }
+
+  /** The snapshot or the log cannot be read at that place. */
+  @ApiStatus.Internal
+  public static BadJournal ofDamage(String where) {
+    BadJournal bad = new BadJournal(where + ". Run 'holdfast journal check'");
+    bad.isOfDamage = true;
+    return bad;
+  }
+
+  @ApiStatus.Internal
+  public boolean isOfDamage() {
+    return isOfDamage;
   }
 
   /** Whether only other settings can help. */

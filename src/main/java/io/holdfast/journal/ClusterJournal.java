@@ -17,13 +17,19 @@ import io.holdfast.journal.raft.LogRepair;
 import io.holdfast.journal.raft.Ownership;
 import io.holdfast.journal.raft.VoterAddresses;
 import io.holdfast.journal.raft.VoterLog;
+import io.holdfast.journal.raft.VoterRepairs;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.LinkTaker;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.journal.write.ReplicatedLog.Note;
+import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.journal.write.ReplicatedLog.Voter;
 import io.holdfast.journal.write.VoterIds;
+import io.holdfast.system.DurableFiles;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -155,6 +161,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
           forgetter, this::noteVote));
       setAddress(VoterIds.hostOf(id()), host, port);
       Shrinkage shrinkage = new Shrinkage(disk, System::nanoTime);
+      Scrubber scrubber = new Scrubber(disk, replica, new VoterRepairs(server, repair));
       disk.watchRoom(() -> {
         Ownership owner = server.owner();
         if (owner != null) {
@@ -166,6 +173,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
           server.following().ifPresent(checkpoints::writeIfDue);
         }
         repair.tryAgain();
+        scrubber.look();
         server.arriving().look();
       });
       disk.patient().scheduleWithFixedDelay(this::measure, 0, MEASURE_EVERY_MS, TimeUnit.MILLISECONDS);
@@ -196,7 +204,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
     } else if (!files.segments().isEmpty()) { // it may have confirmed entries, though it did not know the others yet
       files.repairTornTail();
     } else {
-      Files.createDirectories(files.directory().getParent());
+      DurableFiles.createDirectories(files.directory().getParent());
     }
   }
 
@@ -270,6 +278,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   public Optional<JournalLoad> load() {
     Ownership owner = server.owner();
     return Optional.of(owner == null ? new JournalLoad(0, 0, 0, disk.room().bytes()) : owner.journal().queue().load());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public DiskHealth health() {
+    return disk.faults().health();
   }
 
   @ApiStatus.Internal
@@ -547,8 +561,11 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
         owner.journal().end("the host has stopped; connect to another host, or try again later");
       }
       checkpoints.close();
-      server.close();
-      disk.stop();
+      try {
+        server.close(); // if it throws, Ratis may still write, so the files and the lock must stay
+      } finally {
+        disk.stop();
+      }
       disk.scratch().close();
       lock.close(); // last, because then another process may use the directory
       worker.shutdown();

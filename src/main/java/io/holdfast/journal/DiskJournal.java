@@ -22,6 +22,7 @@ import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.single.LogShortener;
 import io.holdfast.journal.single.LogWriter;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
@@ -33,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -225,7 +227,44 @@ public class DiskJournal implements Journal {
     snapshots = new Snapshots(disk, replayed, replica, waiting, checkpoints,
         new LogShortener(disk.files(), disk.snapshotter())::run);
     queue = waiting;
-    disk.watchRoom(snapshots::makeRoom);
+    Scrubber scrubber = new Scrubber(disk, replica, new LoneRepairs());
+    disk.watchRoom(() -> {
+      snapshots.makeRoom();
+      scrubber.look();
+    });
+  }
+
+  /** No other host can take over, so this one repairs its files while its objects run. */
+  private final class LoneRepairs implements Scrubber.Repairs {
+    @Override
+    public OptionalLong stored() {
+      return queue.isOpen() ? OptionalLong.of(snapshots.stored()) : OptionalLong.empty();
+    }
+
+    @Override
+    public void endSegment() {
+      writer.endSegmentSoon();
+    }
+
+    @Override
+    public void snapshot() {
+      snapshots.writeSoon();
+    }
+
+    @Override
+    public void rebuildScratch() {
+      try {
+        if (!snapshots.rebuildScratch()) {
+          return;
+        } else if (!disk.faults().hasLoss()) {
+          log.info("the file of the actors was rebuilt from the journal");
+        }
+        disk.faults().notRebuilt("a single host makes the files of queues only at its start");
+      } catch (RuntimeException | OutOfMemoryError e) {
+        disk.faults().notRebuilt(e.toString());
+        throw e;
+      }
+    }
   }
 
   /** Is told what the log's writer has done. */
@@ -298,6 +337,12 @@ public class DiskJournal implements Journal {
   @Override
   public Optional<JournalLoad> load() {
     return Optional.ofNullable(queue).map(RecordQueue::load);
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public DiskHealth health() {
+    return disk.faults().health();
   }
 
   @ApiStatus.Internal

@@ -99,6 +99,12 @@ public interface Journal {
     return Optional.empty();
   }
 
+  /** Which of its files are damaged, and whether its snapshots fail. Does not block. */
+  @ApiStatus.Internal
+  default DiskHealth health() {
+    return DiskHealth.SOUND;
+  }
+
   /** Where its objects may keep state that does not fit into the heap; empty if it has no disk. */
   @ApiStatus.Internal
   default Optional<Scratch> scratch() {

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -72,6 +74,26 @@ public interface Replica {
   /** Takes over what {@link ScratchFiles#copyTo} has put into a checkpoint, before its records are replayed. Blocks. */
   default void restoreFiles(Path checkpoint) throws IOException {
     // it has put nothing there
+  }
+
+  /**
+   * Reads the scratch files that no fact refers to, and reports damage to {@link Scratch#lost}. Blocks.
+   *
+   * @param pace hears of the bytes that were read; it may wait, or throw to end the reading
+   */
+  default void verifyFiles(LongConsumer pace) {
+    // it has no such files
+  }
+
+  /** Makes those files anew if they are damaged, while the objects run. Blocks, and throws if it fails. */
+  default void rebuildFiles(StoredRecords journal) {
+    // as above
+  }
+
+  /** The snapshot and the log of a running journal. */
+  interface StoredRecords {
+    /** Passes on what a start would replay, including all records that were appended before this call. Blocks. */
+    void replay(Consumer<StoredRecord> taker);
   }
 
   /** As {@link #sessions} and {@link #capture}, but without the objects that the files have. */

@@ -56,8 +56,11 @@ public interface Scratch {
   /** Files of another kind have so much more data, or less if it is negative. Does not block. */
   void countData(long moreBytes);
 
-  /** A file of another kind cannot be read. A voter of a cluster then makes all files again from its log. */
-  void lost(IOException why);
+  /** A file of another kind is damaged or cannot be read. The journal then has it made again. */
+  void lost(Path file, IOException why);
+
+  /** That file is no longer needed, so it does not matter if it was lost. */
+  void forgetLoss(Path file);
 
   /** The path for a file of another kind. Blocks. */
   Path newFile(String kind) throws IOException;

@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param failures per second
  * @param lately what happened there, the latest first
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
- * @param largest the objects that may not grow because they fill its heap
+ * @param largest the objects that may not grow because they fill its heap, and the problems of its disk
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,

@@ -3,6 +3,7 @@ package io.holdfast.overview;
 import io.holdfast.model.AbsentIfEmpty;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What is stuck, and why; then what is in use. Times are in milliseconds up to now, unless they say otherwise.
@@ -69,7 +70,10 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     NO_TAKER,
     /** Callers wait to put items into a full queue. Or an object fills the heap, and may not grow. */
     FULL,
-    /** A queue has new dead letters, an object has a new {@link Loss}, or a message or reminder of an actor failed. */
+    /**
+     * A queue has new dead letters, an object has a new {@link Loss}, or a message or reminder of an actor failed.
+     * Or a host has found a damaged file, or its snapshots fail.
+     */
     DEAD_LETTERS,
     /** Callers wait at a barrier or latch, and nobody else comes. */
     MISSING_PARTY,
@@ -87,6 +91,19 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * @param waits how many calls wait because of it
    */
   public record Stuck(Reason reason, List<String> objects, List<String> clients, String text, long sinceMs, int waits) {
+    private static final String OF_DISK = "Disk of host ";
+
+    /** A problem of a host's files. It has the reason of other failures, because released clients know no more. */
+    @ApiStatus.Internal
+    public static Stuck ofDisk(Node host, String problem) {
+      return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(),
+          OF_DISK + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
+    }
+
+    @ApiStatus.Internal
+    public boolean concernsDisk() {
+      return objects.isEmpty() && text.startsWith(OF_DISK);
+    }
 
     /** The text, after the name of the object if it does not have that itself. */
     public String sentence() {

@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVStoreException;
-import org.h2.mvstore.SFChunk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +39,7 @@ class ActorFileSizeTest {
   private final SlowDisk disk = new SlowDisk();
   private final Map<Long, byte[]> expected = new HashMap<>();
   private ActorFile file;
+  private final BlockSums sums = new BlockSums();
   private ActorMaps maps;
   private int writesUntilFailure = -1;
 
@@ -77,7 +77,7 @@ class ActorFileSizeTest {
       long incarnation = i < STATES ? i : random.nextInt(STATES);
       expected.put(incarnation, bytes(STATE_BYTES));
       IdleActor actor = actor(incarnation, expected.get(incarnation));
-      file.put(i < STATES ? null : actor.keys(), actor);
+      file.put(actor);
       if (i % 30 == 29) {
         file.flush();
         largest = Math.max(largest, size());
@@ -89,7 +89,7 @@ class ActorFileSizeTest {
   private void removeAllButEach(int nth) {
     for (long incarnation = 0; incarnation < STATES; incarnation++) {
       if (incarnation % nth != 0) {
-        file.remove(actor(incarnation, expected.remove(incarnation)).keys());
+        file.remove(actor(incarnation, expected.remove(incarnation)).name(), incarnation);
       }
     }
   }
@@ -175,11 +175,11 @@ class ActorFileSizeTest {
 
   /** A write that fails leaves its first half. */
   private void openMaps() throws IOException {
-    maps = new ActorMaps(new CompactFile(directory.resolve("actors-0"), 1) {
+    maps = new ActorMaps(new CompactFile(directory.resolve("actors-0"), sums, 1) {
       @Override
-      protected void writeFully(SFChunk chunk, long position, ByteBuffer bytes) {
+      void writeBlocks(long position, ByteBuffer bytes) {
         boolean fails = writesUntilFailure-- == 0;
-        super.writeFully(chunk, position, fails ? bytes.limit(bytes.limit() / 2) : bytes);
+        super.writeBlocks(position, fails ? bytes.limit(bytes.limit() / 2) : bytes);
         if (fails) {
           throw new IllegalStateException("no space left");
         }

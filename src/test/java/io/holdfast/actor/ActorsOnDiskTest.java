@@ -372,7 +372,7 @@ class ActorsOnDiskTest {
     List<Future<Long>> calls = List.of(sum(3).total(), sum(3).add(1));
     disk.finish();
     assertThat(calls).allSatisfy(call -> assertThat(call.cause()).isInstanceOf(Unavailable.class)
-        .hasMessageContaining("restart this host"));
+        .hasMessageContaining("rebuilds a damaged file"));
     Future<Optional<Captured>> next;
     Replica.Capture capture = table.capture();
     do {

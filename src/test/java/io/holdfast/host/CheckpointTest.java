@@ -310,7 +310,7 @@ class CheckpointTest {
   void aScratchFileThatIsDamagedTakesTheCheckpointWithIt() throws IOException {
     fill();
     await(journal.checkpoint());
-    journal.scratch().orElseThrow().lost(new IOException("a page has a wrong checksum"));
+    journal.scratch().orElseThrow().lost(path("scratch/facts-0"), new IOException("a page has a wrong checksum"));
     stop();
     assertThat(start()).isEmpty();
     requireAllThere();

@@ -22,6 +22,7 @@ import io.holdfast.journal.raft.SlowLink;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
+import io.holdfast.kit.BitFlips;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
@@ -580,6 +581,17 @@ class ClusterJournalTest {
   private static List<Path> transfers(Voter voter) {
     File[] all = new LogFiles(voter.disk.resolve("journal")).directory().resolve("tmp").toFile().listFiles();
     return all == null ? List.of() : Stream.of(all).map(File::toPath).toList();
+  }
+
+  @Test
+  void aDamagedSnapshotIsNotTakenAndTheLeaderReplacesIt() throws Exception {
+    Voter fourth = fourth();
+    LogFiles ofLeader = new LogFiles(owner().disk.resolve("journal"));
+    await("no snapshot under way", () -> ofLeader.directory().resolve("sm").toFile().list().length == 1);
+    BitFlips.flip(ofLeader.snapshot(), 300_000, 1);
+    owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList());
+    await("its copy", () -> fourth.diary().equals(List.of(LARGE)) && fourth.journal.problem().isEmpty());
+    assertThat(owner().journal.health().damageFound()).isOne();
   }
 
   @Test

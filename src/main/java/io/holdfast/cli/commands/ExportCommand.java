@@ -10,6 +10,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.backup.JournalExport;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
+import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.tools.BestCopies;
 import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportWriter;
@@ -113,7 +114,8 @@ final class ExportCommand extends JournalCommand.OfTypes {
           download(terminal, objects.host(), remote);
           done.complete(ExitCode.OK);
         } catch (BadJournal bad) {
-          done.completeExceptionally(new UsageException(bad.getMessage()));
+          done.completeExceptionally(!bad.isOfDamage() ? new UsageException(bad.getMessage())
+              : FileCopy.damaged("its copy cannot be read"));
         } catch (IOException e) {
           done.completeExceptionally(new UsageException("FILE: cannot make the backup (" + AuthKey.reason(e)
               + "); check the directory and the disk, then export again"));

@@ -156,7 +156,9 @@ public final class TopCommand implements CliCommand {
   private static String label(Stuck stuck, Overview overview) {
     String age = Ages.text(stuck.sinceMs());
     Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
-    if (loss.isPresent()) {
+    if (stuck.concernsDisk()) {
+      return "DISK";
+    } else if (loss.isPresent()) {
       return loss.get().outcome() + " " + age + " ago";
     } else if (overview.actors().stream().flatMap(use -> use.stalls().stream())
         .anyMatch(stall -> stuck.objects().contains(stall.actor()))) {

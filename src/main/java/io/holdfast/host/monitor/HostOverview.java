@@ -15,6 +15,7 @@ import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
+import io.holdfast.journal.DiskHealth;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.RecordShape;
 import io.holdfast.object.Clock;
@@ -91,6 +92,7 @@ public final class HostOverview {
   private final SessionLedger ledger;
   private final CallRates rates;
   private final Supplier<String> refusal;
+  private final Supplier<DiskHealth> disk;
   private final LargestObjects largest;
   private final History history = new History();
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
@@ -113,7 +115,7 @@ public final class HostOverview {
   /** @param refusal says why calls that write are refused now; null if they are not */
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
       LocalObjects objects, HostedActors actors, Connections sessions, SessionLedger ledger, CallRates rates,
-      Supplier<String> refusal, LargestObjects largest) {
+      Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest) {
     this.ledger = ledger;
     this.largest = largest;
     this.actors = actors;
@@ -126,6 +128,7 @@ public final class HostOverview {
     this.sessions = sessions;
     this.rates = rates;
     this.refusal = refusal;
+    this.disk = disk;
     directory.answer(View.class, (from, said) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
     directory.answer(Classes.class, (from, said) -> Future.succeededFuture(actors.problems()));
     directory.answer(End.class, (from, said) -> endHere(said.client, said.by));
@@ -175,7 +178,9 @@ public final class HostOverview {
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
-        actors.use(), actors.problems(), inUse.losses().lately(nowMs), largest.stuck());
+        actors.use(), actors.problems(), inUse.losses().lately(nowMs),
+        Stream.concat(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)))
+            .toList());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

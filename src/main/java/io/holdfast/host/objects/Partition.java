@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.ActorFileRepair;
 import io.holdfast.actor.ActorTable;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Ledger;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -259,6 +261,21 @@ public final class Partition implements Replica {
   @Override
   public void restoreFiles(Path checkpoint) throws IOException {
     replayed.restoreFiles(checkpoint);
+  }
+
+  @Override
+  public void verifyFiles(LongConsumer pace) {
+    ReplayedState now = replayed;
+    if (now != null) {
+      ActorFileRepair.verify(now.actors(), pace);
+    } else {
+      actors.tableOf(index).ifPresent(table -> ActorFileRepair.verify(table, pace));
+    }
+  }
+
+  @Override
+  public void rebuildFiles(StoredRecords journal) {
+    actors.tableOf(index).ifPresent(table -> ActorFileRepair.rebuild(table, journal));
   }
 
   private Future<Optional<Captured>> next(Iterator<LocalObject> entries) {

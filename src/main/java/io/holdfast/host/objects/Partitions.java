@@ -1,6 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.host.session.Ledgers;
+import io.holdfast.journal.DiskHealth;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalLoad;
 import io.holdfast.journal.Scratch;
@@ -8,6 +9,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.system.StopSteps;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,6 +79,12 @@ public final class Partitions {
     return loads;
   }
 
+  /** The health of the files of all copies. */
+  public DiskHealth health() {
+    return copies.values().stream().map(copy -> copy.services().journal().health())
+        .reduce(DiskHealth.SOUND, DiskHealth::plus);
+  }
+
   /** The size of the scratch files of all long queues. */
   public long spilledBytes() {
     return copies.values().stream().flatMap(copy -> copy.services().journal().scratch().stream())
@@ -104,7 +112,7 @@ public final class Partitions {
 
   /** The host stops, and all logs are closed. */
   public Future<?> close() {
-    return Future.join(copies.values().stream().map(Partition::close).toList());
+    return new StopSteps().awaitAll(copies.values(), Partition::close).done();
   }
 
   /** Loads the dormant objects of a class that was registered now. */

@@ -144,7 +144,7 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     }
   }
 
-  private static long checksum(Path file, Runnable requireWanted) throws IOException {
+  static long checksum(Path file, Runnable requireWanted) throws IOException {
     CRC32C sum = new CRC32C();
     try (FileChannel in = FileChannel.open(file)) {
       ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, in.size() + 1));

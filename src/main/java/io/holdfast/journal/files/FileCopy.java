@@ -46,11 +46,15 @@ public final class FileCopy implements JournalCopy {
    * @param last the last entry that is known to be stored
    */
   public static Future<JournalCopy> of(JournalDisk disk, Future<Void> barrier, LongSupplier last) {
+    disk.faults().checkSoon(); // if the backup meets damage, the next one will find it repaired
     return barrier.compose(stored -> attempt(disk, last, ATTEMPTS));
   }
 
   private static Future<JournalCopy> attempt(JournalDisk disk, LongSupplier last, int attempts) {
     return on(disk.snapshotter(), () -> {
+      disk.faults().journalDamage().ifPresent(damage -> {
+        throw damaged(damage);
+      });
       FileCopy copy = new FileCopy(disk.snapshotter());
       try {
         if (copy.openAll(disk.files(), disk.options().getDirectory(), last)) {
@@ -68,6 +72,12 @@ public final class FileCopy implements JournalCopy {
       }
       return JournalThreads.after(disk.patient(), PAUSE_MS).compose(paused -> attempt(disk, last, attempts - 1));
     }).compose(made -> made);
+  }
+
+  /** The error of a backup from a host whose snapshot or log is damaged. */
+  public static Unavailable damaged(String finding) {
+    return new Unavailable("the host's journal is damaged (" + finding + "). Keep the host running, and repeat the "
+        + "backup when 'holdfast top' says that the host has replaced the file");
   }
 
   private static <T> Future<T> on(Executor reader, Callable<T> task) {

@@ -38,6 +38,10 @@ public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, 
         Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot")));
   }
 
+  public DiskFaults faults() {
+    return scratch.faults();
+  }
+
   /** A queue for the records of one term. */
   public RecordQueue queue(long term, RecordQueue.Submission submission) {
     return new RecordQueue(patient, burst, submission, room, term, head, options.getWaitingBytes());

@@ -5,7 +5,6 @@ import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.StoredRecord;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -102,7 +101,7 @@ public final class JournalWalk {
       @Override
       public void problem(Location at, String what) {
         if (isWanted(at)) {
-          throw new BadJournal(at + ": " + what + ". Run 'holdfast journal check'");
+          throw BadJournal.ofDamage(at + ": " + what);
         }
       }
 
@@ -143,7 +142,7 @@ public final class JournalWalk {
     List<SegmentFile> segments = files.segments();
     long next = from;
     for (int i = 0; i < segments.size(); i++) {
-      SegmentFile segment = segments.get(i);
+      SegmentFile segment = segments.get(i).current();
       if (i == 0 ? segment.first() > next : segment.first() != next) {
         visitor.problem(place(segment, 0, segment.first(), 0), "the entries from " + next + " to "
             + (segment.first() - 1) + " are missing before it");
@@ -163,7 +162,7 @@ public final class JournalWalk {
         scan = segment.scanOn(scan, found -> entry(segment, found));
       }
       next = scan.lastIndex() + 1;
-      read.accept(Files.size(segment.path()));
+      read.accept(segment.path().toFile().length());
     }
     return next - 1;
   }

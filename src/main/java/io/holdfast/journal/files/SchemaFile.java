@@ -26,7 +26,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class SchemaFile {
   private static final ObjectMapper JSON = new ObjectMapper();
-  static final String NAME = "schema.json";
+  public static final String NAME = "schema.json";
   private static final String ENUM = "enum ";
   private static final String OR_NULL = " or null";
 

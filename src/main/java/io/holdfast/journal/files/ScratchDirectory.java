@@ -16,14 +16,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
@@ -50,7 +52,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private final List<Written> obsolete = new ArrayList<>(); // guarded by itself; a snapshot may still need them
   private int snapshots; // likewise
   private volatile boolean closed; // written under the lock of this
-  private final AtomicBoolean hasLoss = new AtomicBoolean();
+  private final DiskFaults faults = new DiskFaults(System::nanoTime);
+  private final Map<Long, Written> needed = new ConcurrentHashMap<>(); // by number
   private volatile Consumer<IOException> whenLost = why -> { };
 
   /** @param directory is created for the first file */
@@ -143,21 +146,35 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   }
 
   @Override
-  public void lost(IOException why) {
+  public void lost(Path file, IOException why) {
     if (!closed && !Thread.currentThread().isInterrupted()) {
-      hasLoss.set(true);
+      if (faults.scratchLost(file, why)) {
+        log.warn("{} cannot be read ({}). The journal has its data; check the disk", file, why.getMessage());
+      }
       whenLost.accept(why);
     }
   }
 
-  /** Whether a file was {@link #lost}. Then a checkpoint may have the same damage. */
-  public boolean hasLoss() {
-    return hasLoss.get();
+  @Override
+  public void forgetLoss(Path file) {
+    faults.forgetLoss(file);
   }
 
-  /** As {@link #hasLoss}, when all files are made anew. */
-  public boolean takeLoss() {
-    return hasLoss.getAndSet(false);
+  DiskFaults faults() {
+    return faults;
+  }
+
+  /** Reads all files of facts, and reports those that are damaged. Blocks. */
+  public void verify(LongConsumer pace) {
+    for (Written file : List.copyOf(needed.values())) {
+      try {
+        requireIntact(file.file(), CheckpointIndex.checksum(file.file(), () -> { }) == file.sum);
+        forgetLoss(file.file()); // a read may have failed only for a moment
+        pace.accept(Math.max(BUFFER_BYTES, file.size));
+      } catch (IOException e) {
+        file.unreadable(e);
+      }
+    }
   }
 
   /** The directory of the checkpoint. It is not within this one, which earlier versions could not empty then. */
@@ -199,6 +216,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
       file.deleteNow();
       throw e;
     }
+    needed.put(file.number, file);
     return file;
   }
 
@@ -209,6 +227,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     Files.createLink(file.file(), kept);
     factBytes.addAndGet(file.size);
     countData(file.size);
+    needed.put(file.number, file);
     return file;
   }
 
@@ -258,7 +277,6 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     private final long number;
     private final int size;
     private final long sum;
-    private volatile boolean isObsolete;
 
     Written(long number, int size, long sum) {
       this.number = number;
@@ -267,8 +285,8 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     }
 
     IOException unreadable(IOException why) {
-      if (!isObsolete) {
-        lost(why);
+      if (needed.containsKey(number)) {
+        lost(file(), why);
       }
       return why;
     }
@@ -318,7 +336,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
 
     @Override
     public void delete() {
-      isObsolete = true;
+      needed.remove(number);
       synchronized (obsolete) {
         obsolete.add(this);
         deleteObsolete();
@@ -326,6 +344,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     }
 
     private void deleteNow() {
+      forgetLoss(file());
       try {
         Files.deleteIfExists(path(FACTS, number));
         countData(-size);

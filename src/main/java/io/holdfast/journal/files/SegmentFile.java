@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -75,6 +76,17 @@ public record SegmentFile(Path path, long first, long last) {
   /** Whether the segment is open, or was open when its host ended. */
   public boolean isOpen() {
     return last < 0;
+  }
+
+  /** This segment under its present name: a running host may have closed it since it was listed. */
+  SegmentFile current() throws IOException {
+    if (!isOpen() || Files.exists(path)) {
+      return this;
+    }
+    try (Stream<Path> all = Files.list(path.getParent())) {
+      return all.filter(SegmentFile::isOne).map(SegmentFile::of).filter(other -> other.first == first).findAny()
+          .orElse(this);
+    }
   }
 
   /**

@@ -58,6 +58,7 @@ public final class SegmentWriter implements Closeable {
   private long next;
   private long end; // of the entries in the segment
   private long size; // of the segment, including the zeros written in advance
+  private volatile boolean endsEarly;
 
   private SegmentWriter(Path directory, Fsync disk, FileChannel channel, long first, long next, long end) {
     this.directory = directory;
@@ -125,7 +126,8 @@ public final class SegmentWriter implements Closeable {
         .build();
     frame(log);
     int bytes = buffer.remaining();
-    if (end + bytes > MOST_BYTES) {
+    if (end + bytes > MOST_BYTES || endsEarly) {
+      endsEarly = false;
       endSegment();
       beginSegment();
     }
@@ -137,6 +139,11 @@ public final class SegmentWriter implements Closeable {
     end += bytes;
     size = Math.max(size, end);
     return next++;
+  }
+
+  /** The next entry begins a new segment. Callable from any thread. */
+  public void endSegmentSoon() {
+    endsEarly = true;
   }
 
   private void frame(LogEntryProto log) throws IOException {

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -43,6 +44,8 @@ public final class SnapshotFile {
   private static final int FORCED_BYTES = 2 << 20;
   /** The most bytes of facts in one record. */
   private static final int FACTS_BYTES = 128 << 10;
+  /** A longer entry is checked before it is read, because a damaged length could fill the heap. */
+  private static final int UNCHECKED_BYTES = 2 << 20;
 
   private SnapshotFile() {
   }
@@ -154,8 +157,17 @@ public final class SnapshotFile {
    */
   static void read(Path file, Consumer<Entry.Header> entries, Consumer<StoredRecord> records, LongConsumer read)
       throws IOException {
-    long position = MAGIC.length;
     Entry.Joiner reader = new Entry.Joiner();
+    read(file, entry -> entries.accept(reader.read(entry, records)), read);
+  }
+
+  /** Checks all checksums, and decodes no record. Throws what a read would throw. */
+  static void verify(Path file, LongConsumer read) throws IOException {
+    read(file, Entry::header, read);
+  }
+
+  private static void read(Path file, Consumer<byte[]> entries, LongConsumer read) throws IOException {
+    long position = MAGIC.length;
     try (InputStream stream = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
         DataInputStream in = new DataInputStream(stream)) {
       if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
@@ -172,7 +184,10 @@ public final class SnapshotFile {
         if (length < 0 || length > Files.size(file) - position) {
           throw new MalformedRecord("it announces " + length + " bytes, but fewer are left");
         }
-        entries.accept(reader.read(in.readNBytes(length), records));
+        if (length > UNCHECKED_BYTES) {
+          requireChecksum(file, position + Integer.BYTES, length);
+        }
+        entries.accept(in.readNBytes(length));
         position += 4L + length;
         read.accept(4L + length);
       }
@@ -181,6 +196,21 @@ public final class SnapshotFile {
     } catch (MalformedRecord e) {
       throw new MalformedRecord("the snapshot " + file + " cannot be read at byte " + position + ": "
           + e.getMessage(), e);
+    }
+  }
+
+  private static void requireChecksum(Path file, long position, int length) throws IOException {
+    try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+      in.skipNBytes(position);
+      CRC32C sum = new CRC32C();
+      byte[] part = new byte[FACTS_BYTES];
+      for (int left = length - Integer.BYTES; left > 0; left -= part.length) {
+        in.readFully(part, 0, Math.min(left, part.length));
+        sum.update(part, 0, Math.min(left, part.length));
+      }
+      if (in.readInt() != (int) sum.getValue()) {
+        throw new MalformedRecord("the checksum of an entry does not match its bytes");
+      }
     }
   }
 }

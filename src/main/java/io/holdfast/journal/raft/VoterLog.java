@@ -3,6 +3,7 @@ package io.holdfast.journal.raft;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.FollowerSnapshots;
@@ -383,6 +384,21 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();
   }
 
+  /** Has a follower write a snapshot, even at the entry of its latest one, for which Ratis would not ask. Blocks. */
+  void replaceSnapshot() throws IOException {
+    synchronized (replaying) {
+      if (!following().isWanted().getAsBoolean()) {
+        return;
+      } else if (latest != null && latest.getIndex() == replay.whole().getIndex()) {
+        snapshots.write();
+        lookForSnapshot();
+        division().getRaftLog().purge(latest.getIndex());
+        return;
+      }
+    }
+    server.shorten();
+  }
+
   /**
    * A snapshot has arrived from the owner. It replaces the files after this. Ratis does not force it to the disk, so a
    * power cut could leave neither. Called on any thread.
@@ -391,8 +407,9 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   public void pause() {
     try {
       files.syncArrived();
+      LogDamage.requireIntactArrival(files);
     } catch (IOException e) {
-      throw new UncheckedIOException("the snapshot of the leader could not be written to the disk", e);
+      throw new UncheckedIOException("the snapshot of the leader is not whole on this disk: " + e.getMessage(), e);
     }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);

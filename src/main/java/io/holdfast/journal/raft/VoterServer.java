@@ -86,6 +86,7 @@ public final class VoterServer {
       voterLog = logs.apply(forgetter);
       return voterLog;
     });
+    transport.whenSnapshotIsRejected(disk.faults()::checkSoon);
     server.start();
     return transport.getInetSocketAddress().getPort();
   }
@@ -104,7 +105,12 @@ public final class VoterServer {
 
   // ---------------------------------------------------------------- what it knows
 
-  private boolean replaysSnapshot() {
+  /** Null until this host votes. */
+  VoterLog voterLog() {
+    return voterLog;
+  }
+
+  boolean replaysSnapshot() {
     VoterLog following = voterLog;
     return following != null && following.isReplacingState();
   }

@@ -99,6 +99,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final Candidacy candidacy;
   private final VoterListener.Addressee inbox = new VoterListener.Addressee(this::answer, this::closed);
   private final VoterTransport first; // that of partition 0, which has the listener; null if this is it
+  private volatile Runnable whenSnapshotIsRejected = () -> { };
   private Set<String> strangers = Set.of(); // at the latest look; belongs to the watchdog
   private volatile RaftServer server; // null before the start
   private volatile VoterListener listener; // null before the start
@@ -238,11 +239,19 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     return AppendEntriesReplyProto.parseFrom(ask(FrameKind.ENTRIES, request.getServerRequest(), request));
   }
 
+  /** The task runs when a voter fails to take the last part of a snapshot, as it does if the snapshot is damaged. */
+  void whenSnapshotIsRejected(Runnable task) {
+    whenSnapshotIsRejected = task;
+  }
+
   @Override
   public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
     try {
       return InstallSnapshotReplyProto.parseFrom(ask(FrameKind.SNAPSHOT, request.getServerRequest(), request));
     } catch (IOException e) { // Ratis would read and send the snapshot again without a pause
+      if (request.getSnapshotChunk().getDone()) {
+        whenSnapshotIsRejected.run();
+      }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_EVERY_MS));
       throw e;
     }

@@ -6,8 +6,8 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.RatisSettings;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class LogReplay extends BaseStateMachine {
 
   /** As {@link #run()}. @param founder the only member of the log, if it is created */
   public long run(String founder) throws IOException, InterruptedException {
-    Path directory = Files.createDirectories(files.directory().getParent());
+    Path directory = DurableFiles.createDirectories(files.directory().getParent());
     RaftPeer self = RaftPeer.newBuilder().setId(self(files.voters(), founder)).build();
     server = RaftServer.newBuilder().setServerId(self.getId()).setGroup(RaftGroup.valueOf(GROUP, self))
         .setOption(RaftStorage.StartupOption.RECOVER).setStateMachine(this).setParameters(new Parameters())

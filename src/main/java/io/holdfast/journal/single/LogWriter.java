@@ -56,6 +56,11 @@ public final class LogWriter implements RecordQueue.Submission {
     }
   }
 
+  /** See {@link SegmentWriter#endSegmentSoon}. */
+  public void endSegmentSoon() {
+    segments.endSegmentSoon();
+  }
+
   private void run() {
     try (SegmentWriter closing = segments) {
       while (!closed || next != null) {

@@ -7,6 +7,7 @@ import io.holdfast.journal.files.CheckpointIndex;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.StoredRecord;
@@ -121,12 +122,12 @@ public final class Checkpoints {
       if (deleteQuietly(unfinished) | deleteQuietly(replaced)) {
         log.info("an unfinished checkpoint in {} was deleted", finished.getParent());
       }
-      boolean wasLost = disk.scratch().takeLoss();
-      CheckpointIndex index = isSameLog ? latest : null;
+      boolean wasLost = disk.faults().takeLoss();
+      CheckpointIndex index = isSameLog && !wasLost ? latest : null;
       latest = null;
       if (!Files.exists(finished)) {
         return null;
-      } else if (wasLost) {
+      } else if (wasLost && isJournalIntact()) {
         throw new IOException("a scratch file was damaged");
       } else if (!disk.room().forCalls()) {
         throw new IOException("the disk is full");
@@ -151,6 +152,15 @@ public final class Checkpoints {
       return null;
     } finally {
       files.unlock();
+    }
+  }
+
+  /** If it is not, the checkpoint may be the last good copy of some data. Blocks. */
+  private boolean isJournalIntact() {
+    try {
+      return LogDamage.find(disk.files(), -1, bytes -> { }).isEmpty();
+    } catch (IOException e) {
+      return false;
     }
   }
 
@@ -194,7 +204,7 @@ public final class Checkpoints {
 
   private boolean isWorthwhile() {
     return (disk.scratch().dataBytes() >= leastBytes() || ENTRIES_OF_TESTS < Long.MAX_VALUE)
-        && !disk.scratch().hasLoss();
+        && !disk.faults().hasLoss();
   }
 
   private boolean isDue() {
@@ -208,7 +218,7 @@ public final class Checkpoints {
 
   /** Called regularly. The journal and its next snapshot need the room more. Blocks for a moment. */
   public void makeWay() {
-    if (latest != null && (lacksRoom(false) || disk.scratch().hasLoss()) && files.tryLock()) {
+    if (latest != null && lacksRoom(false) && disk.faults().journalDamage().isEmpty() && files.tryLock()) {
       try {
         delete();
         disk.room().look();
@@ -287,7 +297,7 @@ public final class Checkpoints {
           + "lost, but the next start may take longer", finished.getParent(), e.toString());
       hasFailed |= isFault;
       deleteQuietly(unfinished);
-      if (wasOutdated && !isClosed) {
+      if (wasOutdated && !isClosed && disk.faults().journalDamage().isEmpty()) {
         delete();
       }
     } finally {
@@ -392,7 +402,7 @@ public final class Checkpoints {
   public void close() throws InterruptedException {
     isClosed = true;
     if (files.tryLock(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
-      if (disk.scratch().hasLoss()) {
+      if (disk.faults().hasLoss() && isJournalIntact()) {
         delete();
       }
       files.unlock();

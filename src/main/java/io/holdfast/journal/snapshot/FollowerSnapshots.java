@@ -80,6 +80,7 @@ public final class FollowerSnapshots {
     boolean failed = written.failed();
     run.abandon();
     if (failed) {
+      disk.faults().snapshotFailed(written.cause(), written.cause() instanceof SnapshotRun.NoRoom);
       throw new IOException("gave up a snapshot; the log continues without it", written.cause());
     }
     triedBytes = 0; // one that was abandoned is due again after the election

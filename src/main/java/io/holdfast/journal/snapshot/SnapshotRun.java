@@ -123,6 +123,7 @@ final class SnapshotRun {
     out.close();
     LogFiles.finishSnapshot(unfinished);
     disk.scratch().snapshotIsComplete();
+    disk.faults().snapshotWritten();
     done.complete(out.written());
   }
 

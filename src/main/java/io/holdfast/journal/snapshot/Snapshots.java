@@ -6,13 +6,17 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.JournalWalk;
+import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.RecordQueue;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -36,6 +40,7 @@ public final class Snapshots {
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
   private static final int REST = 10;
+  private static final long LONGEST_WRITE_S = 30;
   /** The number of records between two snapshots grows with these, for the reason of {@link #dueAfter}. */
   private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
 
@@ -56,6 +61,8 @@ public final class Snapshots {
   private volatile long snapshotBytes; // the size of the latest snapshot
   private volatile long stored; // the last entry that the queue has written
   private final AtomicBoolean busy = new AtomicBoolean();
+  private volatile boolean isWanted; // with the next entry, however short the log is
+  private volatile boolean hasFailed; // the latest try
   private volatile boolean grown; // since the latest try
   private volatile long neededBytes; // free, for the snapshot that found no room; 0 if there is none
   private volatile long restUntilNs = System.nanoTime();
@@ -107,6 +114,48 @@ public final class Snapshots {
     return checkpoints.catchUp(ofCheckpoints);
   }
 
+  /** The last entry that is known to be on the disk. */
+  public long stored() {
+    return Math.max(stored, whole.getIndex());
+  }
+
+  /** Begins a snapshot behind a new, empty entry. Does nothing during a snapshot, or the pause after a failed one. */
+  public void writeSoon() {
+    if (!busy.get() && (!hasFailed || System.nanoTime() - restUntilNs >= 0)) {
+      isWanted = true;
+      queue.barrier();
+    }
+  }
+
+  /**
+   * Lets the replica rebuild its files from the journal. No snapshot replaces the journal's files meanwhile. Blocks.
+   *
+   * @return false if it did not try, because a snapshot is being written
+   */
+  public boolean rebuildScratch() {
+    if (!busy.compareAndSet(false, true)) {
+      return false;
+    }
+    try {
+      replica.rebuildFiles(this::replayStored);
+      return true;
+    } finally {
+      busy.set(false);
+    }
+  }
+
+  private void replayStored(Consumer<StoredRecord> taker) {
+    queue.allStored().toCompletionStage().toCompletableFuture().orTimeout(LONGEST_WRITE_S, TimeUnit.SECONDS).join();
+    long last = stored;
+    try {
+      if (JournalWalk.replay(disk.files(), last, entry -> { }, taker, read -> { }) < last) {
+        throw new IOException("the log ends before entry " + last);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** The log has stored a batch. Answers its records, and begins a snapshot if it is time for one. */
   public void written(RecordQueue.Batch batch, TermIndex at) {
     stored = at.getIndex();
@@ -118,9 +167,10 @@ public final class Snapshots {
     records += batch.records();
     entries++;
     grown = true;
-    if ((bytes >= dueAfter(disk.options(), snapshotBytes) || entries >= MOST_ENTRIES
+    if ((isWanted || bytes >= dueAfter(disk.options(), snapshotBytes) || entries >= MOST_ENTRIES
         || records / (1 + snapshotBytes / LARGE_SNAPSHOT_BYTES) >= disk.options().getSnapshotRecords())
         && queue.isOpen() && busy.compareAndSet(false, true)) {
+      isWanted = false;
       bytes = 0;
       records = 0;
       entries = 0;
@@ -157,14 +207,17 @@ public final class Snapshots {
       run.run().onComplete(done -> {
         long nowNs = System.nanoTime();
         restUntilNs = nowNs + REST * (nowNs - beganNs);
+        hasFailed = done.failed();
         if (done.succeeded()) {
           snapshotBytes = done.result();
           neededBytes = 0;
           disk.snapshotter().execute(() -> shortener.accept(() -> busy.set(false)));
         } else {
           if (done.cause() instanceof SnapshotRun.NoRoom noRoom) {
+            disk.faults().snapshotFailed(noRoom, true);
             lacksRoom(free, noRoom.snapshotBytes);
           } else if (queue.isOpen()) {
+            disk.faults().snapshotFailed(done.cause(), false);
             neededBytes = 0; // more room would not help
             log.warn("gave up a snapshot: {}; the log continues without it", String.valueOf(done.cause()));
           }

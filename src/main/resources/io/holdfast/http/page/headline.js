@@ -31,6 +31,7 @@ function oneThing({ reason, objects, clients }, names) {
     case 'actor_hangs': return `${what} hangs`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
+    case 'disk': return 'The disk of a host needs attention';
     case 'no_class': return 'The host lacks the right class for some objects';
     default: return '1 thing is stuck';
   }
@@ -49,7 +50,8 @@ function behind(stuck, { held, rates }) {
     const sum = some => some.reduce((all, one) => all + one.waits, 0);
     const messages = sum(stuck.filter(({ reason }) => reason === 'actors_wait'));
     const callers = sum(stuck) - messages;
-    const timed = stuck.filter(({ reason }) => !['no_class', 'actors_failed', 'dropped', 'failed'].includes(reason));
+    const timed = stuck.filter(({ reason }) =>
+      !['disk', 'no_class', 'actors_failed', 'dropped', 'failed'].includes(reason));
     const began = duration(Math.max(0, ...timed.map(({ since_ms }) => since_ms)));
     return [
       callers && `${counted(callers, 'caller waits', 'callers wait')} because of this.`,

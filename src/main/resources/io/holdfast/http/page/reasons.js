@@ -1,10 +1,13 @@
 /** The host tells of actors, classes and losses with the reasons of other things: old clients know no more. */
 
 /**
- * The reason, or `actor_hangs`, `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped` or
- * `failed`.
+ * The reason, or `actor_hangs`, `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped`,
+ * `failed` or `disk`.
  */
 export function reasonOf({ reason, objects, text }, { nodes, losses, actors }) {
+  if (objects.length === 0 && text.startsWith('Disk of host ')) {
+    return 'disk';
+  }
   if (actors.some(({ stalls }) => stalls.some(({ actor }) => actor === objects[0]))) {
     return 'actor_hangs';
   }

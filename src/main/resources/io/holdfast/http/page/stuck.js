@@ -18,6 +18,7 @@ const LABELS = {
   actor_hangs: 'hangs',
   actors_wait: 'not delivered',
   actors_failed: 'since it failed',
+  disk: 'disk',
   no_class: 'no class',
   partitions_stopped: 'stopped',
   dropped: 'since it dropped',
@@ -26,8 +27,9 @@ const LABELS = {
 /** What stands in the place of objects, if there are none to name. */
 const SUBJECTS = {
   actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host',
-  partitions_stopped: 'Partitions',
+  partitions_stopped: 'Partitions', disk: 'Host',
 };
+const UNTIMED = new Set(['no_class', 'disk']);
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
@@ -66,7 +68,7 @@ export function Stuck({ overview, names, me }) {
             <${Addresses} clients=${overview.clients.filter(({ client }) => trouble.clients.includes(client))} />
             ${actions[at].map(action => html`<${Act} action=${action} />`)}
           </div>
-          <div class="since">${reasons[at] !== 'no_class' && html`<b>${duration(trouble.since_ms)}</b>`}
+          <div class="since">${!UNTIMED.has(reasons[at]) && html`<b>${duration(trouble.since_ms)}</b>`}
             <span class="soft">${LABELS[reasons[at]]}</span></div>
         </li>`)}
       </ul>

@@ -1,0 +1,75 @@
+package io.holdfast.journal.raft;
+
+import io.holdfast.journal.snapshot.Scrubber;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.util.AutoCloseableLock;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Repairs the snapshot and the log of a voter from its own objects, whether it leads or follows. */
+@ApiStatus.Internal
+public final class VoterRepairs implements Scrubber.Repairs {
+  private final VoterServer server;
+  private final LogRepair repair;
+
+  public VoterRepairs(VoterServer server, LogRepair repair) {
+    this.server = server;
+    this.repair = repair;
+  }
+
+  @Override
+  public OptionalLong stored() {
+    return repair.hasFailed() || server.voters().isEmpty() || server.replaysSnapshot() ? OptionalLong.empty()
+        : OptionalLong.of(server.lastOnDisk());
+  }
+
+  /** Ratis has no call for this, so these are the steps that it takes when a segment is full. */
+  @Override
+  public void endSegment() throws IOException {
+    RaftLogBase entries = (RaftLogBase) server.transport().division().orElseThrow(CancellationException::new)
+        .getRaftLog();
+    try (AutoCloseableLock lock = entries.writeLock()) {
+      Object cache = field(entries, "cache");
+      Object worker = field(entries, "fileLogWorker");
+      Object open = method(cache, "getOpenSegment").invoke(cache);
+      if (open != null && (int) method(open, "numOfEntries").invoke(open) > 0) {
+        Method closeFile = method(worker, "rollLogSegment", open.getClass());
+        method(cache, "rollOpenSegment", boolean.class).invoke(cache, true);
+        closeFile.invoke(worker, open);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("Ratis did not close its segment; use the version of Ratis that Holdfast names", e);
+    }
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
+  }
+
+  private static Method method(Object owner, String name, Class<?>... parameters) throws NoSuchMethodException {
+    Method method = owner.getClass().getDeclaredMethod(name, parameters);
+    method.setAccessible(true);
+    return method;
+  }
+
+  @Override
+  public void snapshot() throws IOException {
+    Ownership owner = server.owner();
+    if (owner != null) {
+      owner.snapshots().writeSoon();
+    } else {
+      server.voterLog().replaceSnapshot();
+    }
+  }
+
+  @Override
+  public void rebuildScratch() {
+    // LogRepair hears of each loss, and reads the whole log again
+  }
+}
