@@ -1,6 +1,5 @@
 package io.holdfast.system;
 
-import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;

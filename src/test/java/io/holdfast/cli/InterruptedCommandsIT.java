@@ -54,7 +54,7 @@ class InterruptedCommandsIT {
     record Pressed() implements Fact {
     }
 
-    public BrakeObject() {
+    BrakeObject() {
       if (System.getenv("BRAKE") != null) {
         System.out.println("braking");
         new CompletableFuture<Void>().join();

@@ -163,10 +163,10 @@ class RescueTest {
     assertThat(refused("export --data twin1 --data twin2 -")).contains("are both of the host n");
     assertThat(refused("check --data c/host-1 --data c/host-2")).contains("give one directory");
 
-    assertThat(refused("import --keep-numbers --data c --partitions 2 --hosts 5 backup")).contains("host-1 exists already");
-    assertThat(refused("import --keep-numbers --data bad --hosts 4 backup")).contains("use 2 to 3");
+    assertThat(refused("import --data c --partitions 2 --hosts 5 backup")).contains("host-1 exists already");
+    assertThat(refused("import --data bad --hosts 4 backup")).contains("use 2 to 3");
     Files.writeString(directory.resolve("half"), PartitionedJournalTest.EXPORT.replace("\"facts\":7", "\"facts\":8"));
-    assertThat(refused("import --keep-numbers --data bad --partitions 2 --hosts 4 half")).contains("lines are missing");
+    assertThat(refused("import --data bad --partitions 2 --hosts 4 half")).contains("lines are missing");
     assertThat(directory.resolve("bad")).isEmptyDirectory();
   }
 }

@@ -27,6 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ReleaseTest
 class SpringBootExampleIT {
   private static final Path EXAMPLE = Path.of("examples/spring-boot");
+  private static final String JAR = "-jar target/shop-1.0.jar";
+  /** With the resources as plain files on the class path. */
+  private static final String AS_IN_AN_IDE = "-cp src/main/resources:target/shop-1.0.jar "
+      + "org.springframework.boot.loader.launch.JarLauncher";
 
   @TempDir
   Path directory;
@@ -47,20 +51,20 @@ class SpringBootExampleIT {
         List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
     assertThat(built.code()).as("%s", built).isZero();
 
-    try (HoldfastProcess shop = start("")) {
+    try (HoldfastProcess shop = start(AS_IN_AN_IDE)) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
       assertThat(directory.resolve("data/journal")).as("not the folder on the class path").isDirectory();
       assertThat(new JsonObject(request("GET", "/actuator/health").body()).getJsonObject("components")
           .getJsonObject("holdfast").getString("status")).isEqualTo("UP");
-      Ended second = start("").ended();
+      Ended second = start(JAR).ended();
       assertThat(second.code()).as("its directory is in use: %s", second).isEqualTo(1);
       assertThat(shop.terminate().ended().out()).hasSizeLessThan(30)
           .anyMatch(line -> line.contains("Spring Boot") && line.contains("(v" + boot + "."))
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
     }
-    try (HoldfastProcess shop = start("--holdfast.max-objects=1 --logging.level.org.apache.ratis=info")) {
+    try (HoldfastProcess shop = start(JAR + " --holdfast.max-objects=1 --logging.level.org.apache.ratis=info")) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
       assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
@@ -94,7 +98,7 @@ class SpringBootExampleIT {
     address = ClusterOfHosts.freeAddress();
     return HoldfastProcess.startCommand(directory, Map.of("SERVER_PORT", address.replaceAll(".*:", ""),
         "LOGGING_PATTERN_CONSOLE", "%msg | %level %logger %X{holdfast.object} %X{holdfast.operation}%n"),
-        List.of("bash", "-c", "exec java " + HostJvm.SHORT_LIVED + " -jar target/shop-1.0.jar " + arguments));
+        List.of("bash", "-c", "exec java " + HostJvm.SHORT_LIVED + " " + arguments));
   }
 
   private HttpResponse<String> request(String method, String path) throws Exception {
