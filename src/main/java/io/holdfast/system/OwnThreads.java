@@ -5,8 +5,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.shareddata.Shareable;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,6 +33,10 @@ public enum OwnThreads {
   HAZELCAST(20);
 
   private static final long IDLE_SECONDS = 10;
+  private static final String SHARED_MAP = "io.holdfast.threads";
+
+  private record Substitute(Executor executor) implements Shareable {
+  }
 
   private final ThreadPoolExecutor pool;
 
@@ -53,7 +59,7 @@ public enum OwnThreads {
     ContextInternal caller = (ContextInternal) context;
     Promise<T> outcome = caller.promise();
     keepProcessAlive(caller);
-    pool.execute(() -> {
+    executorOf(caller.owner()).execute(() -> {
       try {
         callIn(caller, task).onComplete(outcome);
       } catch (RejectedExecutionException closed) {
@@ -70,6 +76,16 @@ public enum OwnThreads {
     } catch (RejectedExecutionException closed) {
       // Vert.x is closed, so the process may end.
     }
+  }
+
+  /** Lets this executor run all tasks of that instance. A simulation must have no real threads. */
+  public static void substitute(Vertx vertx, Executor executor) {
+    vertx.sharedData().getLocalMap(SHARED_MAP).put(SHARED_MAP, new Substitute(executor));
+  }
+
+  private Executor executorOf(Vertx vertx) {
+    return vertx.sharedData().getLocalMap(SHARED_MAP).get(SHARED_MAP) instanceof Substitute given ? given.executor
+        : pool;
   }
 
   private static <T> Future<T> callIn(ContextInternal context, Callable<T> task) {

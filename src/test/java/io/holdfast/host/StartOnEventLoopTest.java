@@ -64,7 +64,7 @@ class StartOnEventLoopTest {
       assertThat(witness.threads.get("io.holdfast.host.Host")).startsWith("vert.x-eventloop-thread");
       for (String read : new String[] {"types.queue.QueueObject", "types.SharedQueue", "model.TypeModel",
           "host.HostOperations", "types.pool.SharedPool"}) {
-        assertThat(witness.threads.get("io.holdfast." + read)).as(read).startsWith("vert.x-worker-thread");
+        assertThat(witness.threads.get("io.holdfast." + read)).as(read).startsWith("holdfast-own-host");
       }
     } finally {
       Thread.currentThread().setContextClassLoader(usual);

@@ -10,6 +10,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.object.ObjectType;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -99,6 +100,7 @@ final class SimulatedHost {
         .transport((io.vertx.core.spi.transport.Transport) withLoop)
         .executorServiceFactory((factory, least, most) -> worker).init().vertx();
     ((VertxInternal) vertx).blockedThreadChecker().close(); // its only real thread
+    OwnThreads.substitute(vertx, worker);
     return vertx.exceptionHandler(e -> world.require(false, () -> this + " has thrown " + e));
   }
 
