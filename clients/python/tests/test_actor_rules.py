@@ -55,6 +55,13 @@ class RulesTest(unittest.TestCase):
         self.assertCountEqual("batch cancel change_options describe drop expire_after facts never_expire put_back "
                               "who".split(), [name for name in dir(ObjectOperations) if name[0] != "_"])
 
+    def test_a_name_that_getattr_may_have_answered_gives_a_warning(self) -> None:
+        for strict in False, True:
+            kit = kit_for(lambda actor: actor.cancel_task("a"), strict=strict)
+            type(kit.state).__getattr__ = lambda _, name: getattr(types.SimpleNamespace(cancel_task=print), name)
+            kit.actor.do()
+            self.assertEqual([] if strict else [True], ["Actor.cancel_task" in each for each in kit.warnings()])
+
     def test_the_mark_is_inherited_and_is_true_or_false(self) -> None:
         class Child(type(kit_for(lambda actor: actor.cache.update(a=1), strict=True).state), type="child"):
             pass

@@ -2,6 +2,8 @@
 import inspect
 from typing import Any, Callable, Dict, Sequence
 
+from .rules import rules_of
+
 
 class Yielding:
     """A method that gives way to a member of the same name in a later base class, also in a call through super()."""
@@ -11,7 +13,14 @@ class Yielding:
 
     def __get__(self, actor: Any, kind: Any = None) -> Any:
         others = super(self._base, kind if actor is None else actor)
-        return getattr(others, self.__wrapped__.__name__, self.__wrapped__.__get__(actor, kind))
+        name, ours = self.__wrapped__.__name__, self.__wrapped__.__get__(actor, kind)
+        found = getattr(others, name, ours)
+        # A program of 0.4 may mean ours although its __getattr__ answers every name, so this can only warn.
+        if found is ours and hasattr(type(actor), "__getattr__") and not rules_of(actor.__class__).is_strict:
+            rules_of(actor.__class__).warn(
+                "self.%s is Actor.%s, so __getattr__ is not asked for it. Define it in the class if you mean your own"
+                % (name, name), if_strict="this warning ends")
+        return found
 
 
 def keywords_of(bases: Sequence[Any], given: Dict[str, Any]) -> Dict[str, Any]:

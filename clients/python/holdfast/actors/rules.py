@@ -34,10 +34,10 @@ class Rules:
             raise refusal
         self.warn(risk)
 
-    def warn(self, risk: str) -> None:
+    def warn(self, risk: str, if_strict: str = "this is refused") -> None:
         """Logs each risk once. @param risk: says what may be lost and what to do, and contains no data or key"""
         if risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
-            advice = "" if self.is_strict else " With strict=True in its class statement, this is refused."
+            advice = "" if self.is_strict else " With strict=True in its class statement, %s." % if_strict
             text = "%s: %s.%s" % (self._name, risk, advice)
             if self._warnings.setdefault(risk, text) is text:  # without a lock, because the garbage collector calls it
                 tell("%s", text)

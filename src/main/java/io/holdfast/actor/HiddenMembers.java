@@ -50,6 +50,9 @@ final class HiddenMembers {
     try {
       if (lineage(type).flatMap(HiddenMembers::membersOf).anyMatch(own -> signature(own).equals(signature(ours)))) {
         return; // it has its own field vertx
+      } else if (ours instanceof Field && type.getCanonicalName() == null) { // a hidden variable leaves no trace
+        warnings.add(type.getName() + " uses Actor.vertx, which hides any local variable of that name around the "
+            + "class. Rename the variable if you mean it. Otherwise declare the class outside the method.");
       }
       Stream.<Class<?>>iterate(type.getEnclosingClass(), Objects::nonNull, Class::getEnclosingClass)
           .flatMap(HiddenMembers::lineage).flatMap(HiddenMembers::membersOf)

@@ -96,6 +96,22 @@ class ActorMembersTest {
     assertThat(warningsOf(OnlyCancelling.class)).singleElement().asString().contains("static import");
   }
 
+  private static Class<? extends Counting> localClass(Vertx vertx) {
+    class Capturing extends Counting {
+      @Override
+      public Future<Integer> count() {
+        return vertx.executeBlocking(() -> 1);
+      }
+    }
+
+    return Capturing.class;
+  }
+
+  @Test
+  void aLocalClassThatMayMeanAVariableVertxGetsAWarning() {
+    assertThat(new HiddenMembers(localClass(null)).warnings()).singleElement().asString().contains("local variable");
+  }
+
   /** Do not extend this list. A new name hides one of a user, and a new overload may collide with a subclass. */
   @Test
   void subclassesInheritNoMemberBeyondThoseOfVersion04() {
