@@ -1,5 +1,6 @@
 package odd;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.holdfast.actor.Entries;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -74,6 +75,48 @@ public class Of04 {
     public Future<Object> step(int n) {
       state().items().add(n);
       return answer(FIRST.size());
+    }
+  }
+
+  @SharedType("locked")
+  public interface Locked extends Odd.Steps {}
+
+  /** Has an ignored component that cannot be converted. */
+  public static class LockedActor extends OddActor<LockedActor.State> implements Locked {
+    public record State(int count, @JsonIgnore Object lock) {
+      public State { lock = new Object(); }
+    }
+
+    protected State initial() { return new State(0, null); }
+
+    public Future<Object> step(int n) {
+      setState(new State(state().count() + n, null));
+      return answer(state().count());
+    }
+  }
+
+  @SharedType("pooled")
+  public interface Pooled extends Odd.Steps {}
+
+  /** Has an ignored component whose getter must not be called. */
+  public static class PooledActor extends OddActor<PooledActor.State> implements Pooled {
+    public static class Pool {
+      private int opened;
+
+      public int getConnection() { return ++opened; }
+    }
+
+    public record State(int count, @JsonIgnore Pool pool) {
+      public State { pool = POOL; }
+    }
+
+    private static final Pool POOL = new Pool();
+
+    protected State initial() { return new State(0, null); }
+
+    public Future<Object> step(int n) {
+      setState(new State(n, null));
+      return answer(state().pool().getConnection());
     }
   }
 

@@ -38,7 +38,7 @@ final class AnnotatedRecord implements Conversion {
   /** Set during a second attempt to read. Nested records then get only one, or the time would double at each level. */
   private static final ThreadLocal<Boolean> RETRYING = ThreadLocal.withInitial(() -> false);
   private static final ThreadLocal<long[]> USES = ThreadLocal.withInitial(() -> new long[1]);
-  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet(); // at most two for each class
+  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet(); // a few for each class
   private static final Logger log = LoggerFactory.getLogger(AnnotatedRecord.class);
 
   private final RecordShape plain;
@@ -157,12 +157,16 @@ final class AnnotatedRecord implements Conversion {
       return StoredRecords.write(this, object);
     }
     Value value = annotated.toValue(object);
-    if (form == RecordForm.WITH_HIDDEN && !hidden.isEmpty() && value instanceof DictValue dict) {
+    if (form != RecordForm.WITH_HIDDEN) {
+      return value;
+    } else if (!hidden.isEmpty() && value instanceof DictValue dict) {
       Map<Value, Value> all = new LinkedHashMap<>(dict.entries());
-      hidden.forEach(index -> all.putIfAbsent(Value.of(plain.names().get(index)), plain.value(object, index)));
-      return new DictValue(all);
+      hidden.forEach(index -> all.computeIfAbsent(Value.of(plain.names().get(index)),
+          key -> form.attempt(() -> plain.value(object, index)))); // skips a component that cannot be converted
+      value = new DictValue(all);
     }
-    return value;
+    Value whole = RecordForm.PLAIN.attempt(() -> plain.toValue(object));
+    return whole != null && !form.restores(this, value, whole) && form.restores(this, whole, whole) ? whole : value;
   }
 
   void warnOfHiddenPart(Object record) {
@@ -172,7 +176,7 @@ final class AnnotatedRecord implements Conversion {
     }
   }
 
-  private static void warn(String text) {
+  static void warn(String text) {
     if (WARNED.add(text)) {
       log.warn("{}", text);
     }

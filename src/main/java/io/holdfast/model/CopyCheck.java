@@ -44,6 +44,7 @@ final class CopyCheck {
   private Set<Loss> found = Set.of();
   private Map<Object, Object> compared; // null until it is needed. Fields that are not written may form cycles
   private boolean widens;
+  private boolean hasSkipped; // an object that it cannot compare, and takes for no data
 
   private CopyCheck(CopyCheck outer) {
     this.outer = outer;
@@ -62,6 +63,17 @@ final class CopyCheck {
 
   Set<Loss> losses() {
     return found;
+  }
+
+  /** Returns true if all data was compared and is in the copy. A collection may still behave differently. */
+  boolean provesAllData() {
+    return !hasSkipped && found.stream().allMatch(loss -> loss.kind() == Kind.RULE);
+  }
+
+  private void noteSkipped() {
+    for (CopyCheck each = this; each != null; each = each.outer) {
+      each.hasSkipped = true;
+    }
   }
 
   /** Returns true if a number came back with its value but of another class, as an Integer does in an Object. */
@@ -125,6 +137,8 @@ final class CopyCheck {
     } else if (ClassFields.isOfJava(type) || was instanceof Enum) {
       if (!was.equals(is) && ObjectContents.hasEquals(type)) { // a lock or a formatter has none, and is no data
         differs(was, where);
+      } else if (type != Object.class && !was.equals(is)) {
+        noteSkipped();
       }
     } else if (isNew(was, is)) {
       compareFields(was, is);
@@ -229,7 +243,9 @@ final class CopyCheck {
         if (part != null || field.of(is) == null || !readsAsCopy(field, was, is)) {
           compare(part, field.of(is), field);
         }
-      } else if (!isTool(field, part, field.of(is)) && !isSame(part, field.of(is)) && !isCache(field, was, is)) {
+      } else if (part != field.of(is) && isTool(field, part, field.of(is))) {
+        noteSkipped();
+      } else if (!isSame(part, field.of(is)) && !isCache(field, was, is)) {
         add(field.isMarked() ? Kind.MARKED : Kind.DATA, field, field.isMarked()
             ? "is transient or ignored, so its value would be lost. Leave it unset, or remove the mark"
             : "would not come back the same. Give it a getter and a setter, or use a record; mark a cache transient",

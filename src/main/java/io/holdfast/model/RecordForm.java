@@ -23,7 +23,7 @@ public enum RecordForm {
   ANNOTATED,
   /** As the annotations say. Where they cannot be followed, the record is refused, as in version 0.4. */
   ANNOTATED_ONLY,
-  /** As the annotations say, and with the components that they hide. Only states have this form. */
+  /** Only for states: as the annotations say, with the hidden components. A record that still loses data is plain. */
   WITH_HIDDEN;
 
   private static final String SETTING = System.getProperty("holdfast.valueForms",
@@ -77,7 +77,7 @@ public enum RecordForm {
   <T> T attempt(Supplier<T> conversion) {
     try {
       return apply(conversion);
-    } catch (RuntimeException otherForm) {
+    } catch (RuntimeException | StackOverflowError otherForm) { // a hidden component may contain itself
       return null;
     }
   }

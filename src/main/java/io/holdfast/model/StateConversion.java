@@ -3,10 +3,12 @@ package io.holdfast.model;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Converts a whole state that may have annotated records. The annotations are followed only as far as they lose
- * nothing. One release has written all of a state, so any part that shows the form decides for the other parts.
+ * nothing.
  */
 final class StateConversion implements Conversion {
   private final Conversion record;
@@ -27,25 +29,53 @@ final class StateConversion implements Conversion {
       return record.toValue(state);
     }
     long before = AnnotatedRecord.usesByThread();
+    Value annotated = write(RecordForm.ANNOTATED, state);
+    if (annotated != null && AnnotatedRecord.usesByThread() == before) {
+      return annotated;
+    }
+    // This converts no hidden component that the constructor provides. Its getters may have effects, as a pool's do.
+    CopyCheck check = compareWithCopy(state, annotated);
+    if (check != null && check.provesAllData()) {
+      return annotated;
+    }
+    Value best = inBestForm(state, annotated);
+    if (check != null && best != annotated && !RecordForm.isSetExplicitly()) {
+      AnnotatedRecord.warn("The state " + state.getClass().getName() + " is stored with a part that its annotations "
+          + "leave out, and readers of the state see that part. If it must not be stored, keep it outside the state. "
+          + "Set HOLDFAST_VALUE_FORMS=0.4 to turn this warning off.");
+    }
+    return best;
+  }
+
+  /** Returns the first form that loses least. {@link StateModel} reports what it still loses. */
+  private Value inBestForm(Object state, Value annotated) {
     Value plain = write(RecordForm.PLAIN, state);
-    if (plain == null) {
-      return record.toValue(state);
-    } else if (AnnotatedRecord.usesByThread() == before) {
-      return plain;
-    }
-    Value readable = null;
-    for (RecordForm each : List.of(RecordForm.ANNOTATED, RecordForm.WITH_HIDDEN, RecordForm.PLAIN)) {
-      Value value = each == RecordForm.PLAIN ? plain : write(each, state);
-      if (value instanceof DictValue && form.restores(this, value, plain)) {
-        return value;
-      } else if (value instanceof DictValue && readable == null && form.attempt(() -> toJava(value)) != null) {
-        readable = value;
-      }
-    }
-    // Something is lost in every form, and StateModel reports it. The plain form loses least, unless it is misread.
-    Value best = RecordForm.PLAIN.attempt(() -> record.toValue(record.toJava(plain)));
-    return readable == null || !form.restores(this, readable, best) && form.restores(this, plain, best) ? plain
-        : readable;
+    List<Value> forms = Stream.of(annotated, write(RecordForm.WITH_HIDDEN, state), plain)
+        .filter(DictValue.class::isInstance).toList();
+    return firstThatRestores(forms, plain)
+        .or(() -> firstThatRestores(forms, plain == null ? null
+            : RecordForm.PLAIN.attempt(() -> record.toValue(record.toJava(plain)))))
+        .or(() -> forms.stream().reduce((best, next) -> losesLess(state, next, best) ? next : best))
+        .orElseGet(() -> record.toValue(state)); // throws the reason
+  }
+
+  private Optional<Value> firstThatRestores(List<Value> forms, Value plain) {
+    return forms.stream().filter(value -> plain != null && RecordForm.current().restores(this, value, plain))
+        .findFirst();
+  }
+
+  /** A form must not save one part at the cost of another, such as a number that a converter would misread. */
+  private boolean losesLess(Object state, Value one, Value other) {
+    CopyCheck ofOne = compareWithCopy(state, one);
+    CopyCheck ofOther = compareWithCopy(state, other);
+    return ofOne != null && (ofOther == null
+        || ofOne.losses().size() < ofOther.losses().size() && ofOther.losses().containsAll(ofOne.losses()));
+  }
+
+  /** Returns null if the value cannot be read as a state. */
+  private CopyCheck compareWithCopy(Object state, Value value) {
+    Object copy = value instanceof DictValue ? RecordForm.current().attempt(() -> toJava(value)) : null;
+    return copy == null ? null : CopyCheck.between(state, copy);
   }
 
   @Override
@@ -55,7 +85,8 @@ final class StateConversion implements Conversion {
     RecordForm other = prefersPlain ? RecordForm.WITH_HIDDEN : RecordForm.PLAIN;
     long before = AnnotatedRecord.usesByThread();
     Object read = preferred.attempt(() -> record.toJava(stored));
-    if (read != null && (AnnotatedRecord.usesByThread() == before || isWritten(read, stored, prefersPlain))) {
+    if (read != null && (AnnotatedRecord.usesByThread() == before
+        || (prefersPlain ? isWritten(read, stored, true) : !hasOtherKindOfNumber(read, stored)))) {
       return read;
     }
     Object alternative = other.attempt(() -> record.toJava(stored));
@@ -64,6 +95,15 @@ final class StateConversion implements Conversion {
       return alternative;
     }
     return read != null ? read : preferred.apply(() -> record.toJava(stored)); // throws the reason
+  }
+
+  /**
+   * Returns true if 1 is stored where a converter writes 1.0, or the reverse. The plain form of one record proves
+   * nothing about the others, because any release writes that form until the record gets annotations.
+   */
+  private boolean hasOtherKindOfNumber(Object state, Value stored) {
+    Value written = write(RecordForm.ANNOTATED, state);
+    return stored.equals(written) && !RecordForm.isSame(stored, written);
   }
 
   private boolean isWritten(Object state, Value stored, boolean asPlain) {

@@ -3,6 +3,7 @@ package io.holdfast.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.core.net.ssl.SecureRandomFactoryBean;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,44 @@ class RecordFormTest {
   record Clashing(@JsonProperty("x") int a, @JsonProperty("x") int b) {
   }
 
+  record Session(int logins, @JsonIgnore String hash, @JsonIgnore Object lock) {
+    Session {
+      lock = new Object();
+    }
+  }
+
+  record Loaded(int logins, @JsonIgnore String hash, @JsonIgnore UUID load) {
+    Loaded {
+      load = UUID.randomUUID();
+    }
+  }
+
+  /** Has a bean of a library, which {@link CopyCheck} does not compare. */
+  record Seeded(@JsonIgnore SecureRandomFactoryBean random) {
+    Seeded {
+      random = random == null ? new SecureRandomFactoryBean() : random;
+    }
+  }
+
+  record Lease(@JsonSerialize(converter = Negated.class) @JsonDeserialize(converter = Negated.class) Long debt) {
+  }
+
+  static final class Negated extends StdConverter<Long, Long> {
+    @Override
+    public Long convert(Long number) {
+      return -number;
+    }
+  }
+
+  record Contract(Purchase purchase, Lease lease) {
+  }
+
+  record Guarded(@JsonIgnore String hash, Lease lease) {
+  }
+
+  record Mixed(Guarded guarded, Timed timed, Lease lease) {
+  }
+
   sealed interface CardFact {
   }
 
@@ -87,6 +127,8 @@ class RecordFormTest {
         List.of(new Purchase(1, null), new Purchase(1, "x")),
         List.of(new Timed(Instant.EPOCH), new Timed(Instant.ofEpochMilli(1))),
         List.of(new InArray(1), new InArray(2)), List.of(new Swapped("", ""), new Swapped("a", "b")),
+        List.of(new Mixed(null, null, null), new Mixed(new Guarded("h", new Lease(1L)), null, new Lease(2L))),
+        List.of(new Mixed(null, null, null), new Mixed(null, new Timed(Instant.ofEpochMilli(1)), new Lease(2L))),
         List.of(new Clashing(0, 0), new Clashing(1, 2)),
         List.of(new Cards(Set.of(), Map.of()), new Cards(Set.of(), Map.of(new Card("a", "123"), 1))));
   }
@@ -112,6 +154,38 @@ class RecordFormTest {
     DictValue stored = store(Object.class, new Purchase(0, "x"), new Purchase(1, "x"));
     assertThat(stored).isEqualTo(json("{'orderId':1,'code':'x'}"));
     assertThat(JavaValues.toJava(stored, Purchase.class)).isEqualTo(new Purchase(1, null));
+  }
+
+  @Test
+  void aHiddenComponentStaysBesideOneThatCannotBeStored() {
+    for (Class<?> owner : List.of(Object.class, StrictClass.class)) {
+      assertThat(store(owner, new Session(0, "h", null), new Session(1, "h", null)))
+          .isEqualTo(json("{'logins':1,'hash':'h'}"));
+    }
+    assertThat(store(Object.class, new Loaded(0, "h", null), new Loaded(1, "h", null)).get("hash"))
+        .isEqualTo(Value.of("h"));
+  }
+
+  @Test
+  void aHiddenComponentWithoutEqualsIsStored() {
+    Seeded changed = new Seeded(null);
+    changed.random().setProvider("own");
+    assertThat(StateModel.toJava(store(Object.class, new Seeded(null), changed), Seeded.class).random().getProvider())
+        .isEqualTo("own");
+  }
+
+  @Test
+  void aStrictClassIsRefusedRatherThanRoundingAStoredTime() {
+    Timed precise = new Timed(Instant.ofEpochMilli(1));
+    assertThatThrownBy(() -> store(StrictClass.class, new Mixed(null, precise, null),
+        new Mixed(null, precise, new Lease(1L)))).hasMessageContaining("Timed.at");
+  }
+
+  /** Version 0.4 has stored this state before {@link Purchase} had annotations. */
+  @Test
+  void annotatingOneRecordDoesNotChangeHowAnotherIsRead() {
+    assertThat(StateModel.toJava(json("{'purchase':{'order_id':1,'code':'x'},'lease':{'debt':-5}}"), Contract.class))
+        .isEqualTo(new Contract(new Purchase(1, "x"), new Lease(5L)));
   }
 
   @Test
