@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.Replica;
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -47,7 +48,9 @@ public final class ActorFileRepair {
         pace.accept(SLICE_BYTES);
       }
     } catch (IOException e) {
-      file.lost(path, e);
+      if (Scratch.isLoss(e)) {
+        file.lost(path, e);
+      }
     }
   }
 
@@ -72,6 +75,8 @@ public final class ActorFileRepair {
           table.requireOpen();
           replay(record, copy);
         }));
+        // What is left is broken, and the file lacks it. That must not pass for an actor that does not exist.
+        copy.handOver().stream().filter(actor -> !table.isInHeap(actor.name())).forEach(StoredActor::requireWhole);
         return copy.file;
       });
       table.isReadableAgain();

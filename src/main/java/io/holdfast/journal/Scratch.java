@@ -1,6 +1,8 @@
 package io.holdfast.journal;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -58,6 +60,11 @@ public interface Scratch {
 
   /** A file of another kind is damaged or cannot be read. The journal then has it made again. */
   void lost(Path file, IOException why);
+
+  /** False if a file is there and could not be opened, as when the process has too many open files. */
+  static boolean isLoss(IOException ofRead) {
+    return ofRead instanceof NoSuchFileException || !(ofRead instanceof FileSystemException);
+  }
 
   /** That file is no longer needed, so it does not matter if it was lost. */
   void forgetLoss(Path file);

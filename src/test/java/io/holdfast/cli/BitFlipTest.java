@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.cli.HoldfastProcess.Ended;
@@ -62,6 +63,7 @@ class BitFlipTest {
   private Path directory;
   private final Map<Integer, String> debts = new ConcurrentHashMap<>();
   private final Random random = Seeds.random(70);
+  private volatile long room = Long.MAX_VALUE;
   private AnasHost served;
   private Host host;
   private DiskJournal journal;
@@ -116,7 +118,7 @@ class BitFlipTest {
   private void start(long snapshotBytes) throws Exception {
     Path files = data().resolve("journal");
     journal = DiskJournal.open(new JournalOptions(files).setSpillBytes(2_000).setSnapshotBytes(snapshotBytes),
-        DiskJournal.Surroundings.of(files, Runnable::run, progress -> { }));
+        new DiskJournal.Surroundings(System::currentTimeMillis, () -> room, Runnable::run, progress -> { }));
     served = new AnasHost(directory, new HostOptions().setJournal(journal));
     host = Host.of(served.vertx()).orElseThrow();
     await(served.vertx().deployVerticle(Actors.of(DebtActor.class)));
@@ -190,7 +192,7 @@ class BitFlipTest {
     Events.until(() -> metric("damage") > 0 && metric("damaged.files") == 0, "the repair");
   }
 
-  private void assertWholeWithoutCheckpoint() throws Exception {
+  private void assertJournalIsWhole() throws Exception {
     stop();
     assertThat(CommandRun.run(directory, Map.of(), "journal", "check").code()).isZero();
     assertThat(objectsIn(export())).isEqualTo(exported);
@@ -247,7 +249,18 @@ class BitFlipTest {
     awaitRepair();
     assertThat(failedReads()).isZero();
     assertThat(top()).contains("DISK", "A damaged file was replaced", "actors-1").doesNotContain("cannot be read");
-    assertWholeWithoutCheckpoint();
+    assertJournalIsWhole();
+  }
+
+  @Test
+  void anActorThatOnlyTheRebuildHasWrittenToTheFileCanBeDropped() throws Exception {
+    System.setProperty(REST, "1");
+    start();
+    await(call(DEBTS, "write", "still in the heap"));
+    BitFlips.inText(files(ACTORS).get(0), "owes 1");
+    awaitRepair();
+    await(call(DEBTS, "drop"));
+    assertThat(failedReads()).isZero();
   }
 
   @Test
@@ -290,7 +303,7 @@ class BitFlipTest {
     start();
     BitFlips.inText(files("journal/current/log_inprogress").get(0), "owes 1");
     awaitRepair();
-    assertWholeWithoutCheckpoint();
+    assertJournalIsWhole();
   }
 
   @Test
@@ -316,13 +329,29 @@ class BitFlipTest {
     assertThat(objectsIn(export())).isEqualTo(exported);
   }
 
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theLostEndOfTheLogIsReplaced(boolean withItsFile) throws Exception {
+    System.setProperty(REST, "1");
+    start();
+    Path open = files("journal/current/log_inprogress").get(0);
+    if (withItsFile) {
+      Files.delete(open);
+    } else {
+      LogFiles.truncate(open, "RaftLog1".length());
+    }
+    awaitRepair();
+    assertJournalIsWhole();
+  }
+
   @Test
   void aDamagedSchemaIsWrittenAgain() throws Exception {
     System.setProperty(REST, "1");
     start();
     BitFlips.inText(data().resolve("journal/schema.json"), "state_set");
     awaitRepair();
-    assertWholeWithoutCheckpoint();
+    assertJournalIsWhole();
   }
 
   @ReleaseTest
@@ -345,9 +374,12 @@ class BitFlipTest {
     assertThat(failedReads()).isPositive();
     Events.until(() -> journal.health().problems().toString().contains("cannot be replaced"), "the advice");
     stop();
+    room = 1_000;
+    assertThatThrownBy(this::start).hasMessageContaining("snapshot");
+    room = Long.MAX_VALUE;
     System.setProperty(REST, "1");
     start();
     awaitRepair();
-    assertWholeWithoutCheckpoint();
+    assertJournalIsWhole();
   }
 }

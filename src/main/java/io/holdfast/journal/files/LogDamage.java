@@ -1,13 +1,15 @@
 package io.holdfast.journal.files;
 
+import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.MalformedRecord;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,7 +24,7 @@ public final class LogDamage {
    * Describes each damaged file. Blocks. A file that changes can look damaged for a moment, so trust only what two
    * calls agree on.
    *
-   * @param stored an entry that the disk had before this call
+   * @param stored an entry that the disk had before this call; -1 if none is known
    * @param pace hears of the bytes that were read, and may wait
    */
   public static List<String> find(LogFiles files, long stored, LongConsumer pace) throws IOException {
@@ -33,12 +35,16 @@ public final class LogDamage {
       inSnapshot(snapshot, pace).ifPresent(found::add);
     }
     long next = snapshot == null ? 0 : LogFiles.at(snapshot).getIndex() + 1;
+    long inLog = stored >= next ? stored : -1; // a voter's log may end before a snapshot that it was sent
     for (SegmentFile segment : segments) {
       if (segment.first() > next) {
         found.add("the entries from " + next + " on are missing before " + segment.path());
       }
       next = segment.isOpen() ? Long.MAX_VALUE : Math.max(next, segment.last() + 1);
-      inSegment(segment, stored, pace).ifPresent(found::add);
+      inSegment(segment, inLog, pace).ifPresent(found::add);
+    }
+    if (stored > 0 && next <= stored) {
+      found.add("the entries from " + next + " on are missing in " + files.directory());
     }
     return found;
   }
@@ -69,21 +75,24 @@ public final class LogDamage {
   private static Optional<String> inSegment(SegmentFile listed, long stored, LongConsumer pace) {
     try {
       SegmentFile segment = listed.current();
-      SegmentFile.Scan scan = segment.scan(entry -> { });
-      pace.accept(scan.end());
-      if (segment.isOpen()) {
-        boolean isBeingWritten = scan.torn() && scan.lastIndex() >= stored;
-        return Optional.ofNullable(isBeingWritten ? null : scan.problem());
+      long last = segment.isOpen() ? stored : segment.last();
+      OptionalLong verified = segment.verify(segment.isOpen() && stored >= 0 ? stored : Long.MAX_VALUE);
+      pace.accept(segment.path().toFile().length());
+      if (verified.isPresent() && verified.getAsLong() >= last) {
+        return Optional.empty();
       }
-      return Optional.ofNullable(scan.problem() != null || scan.lastIndex() == segment.last() ? scan.problem()
-          : segment.path() + " ends with entry " + scan.lastIndex());
+      SegmentFile.Scan scan = segment.scan(entry -> { });
+      boolean isBeingWritten = segment.isOpen() && scan.torn();
+      return scan.problem() != null && !isBeingWritten ? Optional.of(scan.problem())
+          : scan.lastIndex() < last ? Optional.of(segment.path() + " lacks the entries after " + scan.lastIndex())
+          : Optional.empty();
     } catch (IOException e) {
       return unreadable(listed.path(), e);
     }
   }
 
-  /** A file that cannot even be opened was replaced, or the process lacks file descriptors. Neither is damage. */
   private static Optional<String> unreadable(Path file, IOException why) {
-    return why instanceof FileSystemException ? Optional.empty() : Optional.of(file + ": " + why.getMessage());
+    boolean wasReplaced = why instanceof NoSuchFileException;
+    return !wasReplaced && Scratch.isLoss(why) ? Optional.of(file + ": " + why.getMessage()) : Optional.empty();
   }
 }

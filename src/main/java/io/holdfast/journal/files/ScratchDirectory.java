@@ -172,7 +172,9 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
         forgetLoss(file.file()); // a read may have failed only for a moment
         pace.accept(Math.max(BUFFER_BYTES, file.size));
       } catch (IOException e) {
-        file.unreadable(e);
+        if (Scratch.isLoss(e)) {
+          file.unreadable(e);
+        }
       }
     }
   }

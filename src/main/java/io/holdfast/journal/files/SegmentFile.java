@@ -1,18 +1,23 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.format.Entry;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -34,6 +39,7 @@ public record SegmentFile(Path path, long first, long last) {
   static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
   static final int CHECKSUM_BYTES = 4;
   static final int MOST_LENGTH_BYTES = 5;
+  private static final int VERIFIED_BYTES = 64 << 10;
 
   static boolean isOne(Path path) {
     return NAME.matcher(path.getFileName().toString()).matches();
@@ -114,6 +120,39 @@ public record SegmentFile(Path path, long first, long last) {
   /** Reads all entries in order, up to the end or the first damaged one. */
   public Scan scan(Consumer<RaftEntry> entries) throws IOException {
     return scan(HEADER.length, first - 1, entries);
+  }
+
+  /**
+   * Checks the checksums with little heap, up to that entry or the end of the entries.
+   *
+   * @return the index of the last entry that was checked; empty if there is a problem, which a {@link #scan} describes
+   */
+  OptionalLong verify(long upTo) throws IOException {
+    CRC32C sum = new CRC32C();
+    byte[] part = new byte[VERIFIED_BYTES];
+    try (DataInputStream in = new DataInputStream(new CheckedInputStream(
+        new BufferedInputStream(Files.newInputStream(path), VERIFIED_BYTES), sum))) {
+      boolean isIntact = Arrays.equals(in.readNBytes(HEADER.length), HEADER);
+      long index = first - 1;
+      for (; isIntact && index < upTo; index++) {
+        sum.reset();
+        int firstByte = in.read();
+        if (firstByte <= 0) { // only zeros may follow
+          for (int read = in.read(part); read > 0; read = in.read(part)) {
+            isIntact &= endOfContent(Arrays.copyOf(part, read)) == 0;
+          }
+          break;
+        }
+        int length = CodedInputStream.readRawVarint32(firstByte, in);
+        for (int left = length; left > 0; left -= part.length) {
+          in.readFully(part, 0, Math.min(left, part.length));
+        }
+        isIntact = (int) sum.getValue() == in.readInt();
+      }
+      return isIntact ? OptionalLong.of(index) : OptionalLong.empty();
+    } catch (EOFException | InvalidProtocolBufferException cutOrGarbled) {
+      return OptionalLong.empty();
+    }
   }
 
   /** Continues after a damaged entry, if the end of that entry is known. */

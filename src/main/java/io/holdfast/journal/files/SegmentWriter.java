@@ -201,9 +201,11 @@ public final class SegmentWriter implements Closeable {
     channel.truncate(end);
     disk.force(channel, true);
     channel.close();
-    Files.move(directory.resolve(SegmentFile.openName(first)),
-        directory.resolve(SegmentFile.closedName(first, next - 1)), StandardCopyOption.ATOMIC_MOVE);
-    LogFiles.sync(directory);
+    if (Files.exists(directory.resolve(SegmentFile.openName(first)))) { // else a snapshot will replace it
+      Files.move(directory.resolve(SegmentFile.openName(first)),
+          directory.resolve(SegmentFile.closedName(first, next - 1)), StandardCopyOption.ATOMIC_MOVE);
+      LogFiles.sync(directory);
+    }
   }
 
   /** Leaves the segment open for the next owner, without the trailing zeros. */

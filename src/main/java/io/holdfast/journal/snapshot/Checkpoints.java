@@ -80,9 +80,11 @@ public final class Checkpoints {
   private final Executor thread = new ThreadPoolExecutor(0, 1, LONGEST_WAIT_MS, TimeUnit.MILLISECONDS,
       new LinkedBlockingQueue<>(), JournalThreads.named("journal-checkpoint"));
   private final AtomicBoolean isPlanned = new AtomicBoolean();
+  private final AtomicBoolean isMakingWay = new AtomicBoolean();
   private final AtomicLong bytes = new AtomicLong(); // this and the next: what a start would replay behind the latest
   private final AtomicLong entries = new AtomicLong();
   private volatile CheckpointIndex latest; // null unless this process has written or checked it
+  private volatile CheckpointIndex useless; // a snapshot has outdated it, and no successor was written
   private volatile long costBytes;
   private volatile long restUntilNs = System.nanoTime();
   private volatile boolean isOutdated; // by a snapshot
@@ -142,20 +144,22 @@ public final class Checkpoints {
           (System.nanoTime() - beganNs) / 1_000_000, index.at().getIndex());
       return index.at();
     } catch (HeapTooSmall e) {
-      deleteQuietly(finished); // with a smaller heap than before, a replay keeps less in it
+      deleteUnlessNeeded(); // with a smaller heap than before, a replay keeps less in it
       throw e;
     } catch (IOException | RuntimeException e) {
-      deleteQuietly(finished);
-      disk.room().look();
-      log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
-          finished.getParent(), e.getMessage());
+      if (deleteUnlessNeeded()) {
+        log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
+            finished.getParent(), e.getMessage());
+      } else {
+        log.error("the checkpoint in {} cannot be used, because {}. It is kept, because the journal is damaged: if you "
+            + "can remove that cause, the next start repairs the journal", finished.getParent(), e.getMessage());
+      }
       return null;
     } finally {
       files.unlock();
     }
   }
 
-  /** If it is not, the checkpoint may be the last good copy of some data. Blocks. */
   private boolean isJournalIntact() {
     try {
       return LogDamage.find(disk.files(), -1, bytes -> { }).isEmpty();
@@ -218,14 +222,24 @@ public final class Checkpoints {
 
   /** Called regularly. The journal and its next snapshot need the room more. Blocks for a moment. */
   public void makeWay() {
-    if (latest != null && lacksRoom(false) && disk.faults().journalDamage().isEmpty() && files.tryLock()) {
-      try {
-        delete();
-        disk.room().look();
-      } finally {
-        files.unlock();
-      }
+    if (isInTheWay() && isMakingWay.compareAndSet(false, true)) {
+      thread.execute(() -> {
+        files.lock();
+        try {
+          if (isInTheWay()) {
+            deleteUnlessNeeded();
+          }
+        } finally {
+          files.unlock();
+          isMakingWay.set(false);
+        }
+      });
     }
+  }
+
+  private boolean isInTheWay() {
+    return !isClosed && latest != null && (latest == useless || lacksRoom(false))
+        && disk.faults().journalDamage().isEmpty();
   }
 
   /** @param forAnother whether there must also be room for the next checkpoint, and for a start to copy that */
@@ -297,8 +311,8 @@ public final class Checkpoints {
           + "lost, but the next start may take longer", finished.getParent(), e.toString());
       hasFailed |= isFault;
       deleteQuietly(unfinished);
-      if (wasOutdated && !isClosed && disk.faults().journalDamage().isEmpty()) {
-        delete();
+      if (wasOutdated) {
+        useless = latest;
       }
     } finally {
       releaseFiles.run();
@@ -345,6 +359,7 @@ public final class Checkpoints {
     }
     Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
     latest = index;
+    useless = null;
     deleteQuietly(replaced);
   }
 
@@ -380,9 +395,16 @@ public final class Checkpoints {
     return future.result();
   }
 
-  private void delete() {
+  /** Beside a damaged journal, the checkpoint may be the last good copy of some data. Returns false if it stays. */
+  private boolean deleteUnlessNeeded() {
+    if (!isJournalIntact()) {
+      disk.faults().checkSoon();
+      return false;
+    }
     latest = null;
     deleteQuietly(finished);
+    disk.room().look();
+    return true;
   }
 
   /** @return whether it was there */
@@ -402,8 +424,8 @@ public final class Checkpoints {
   public void close() throws InterruptedException {
     isClosed = true;
     if (files.tryLock(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
-      if (disk.faults().hasLoss() && isJournalIntact()) {
-        delete();
+      if (disk.faults().hasLoss()) {
+        deleteUnlessNeeded();
       }
       files.unlock();
     }

@@ -99,9 +99,10 @@ public final class Scrubber {
       isPassing = true;
       PASSES.execute(this::pass);
     }
-    if (!isChecking && (faults.takeCheck() || needsRepair() && nowNs - nextRetryNs >= 0)) {
+    boolean isAsked = !isChecking && faults.takeCheck();
+    if (isAsked || !isChecking && needsRepair() && nowNs - nextRetryNs >= 0) {
       isChecking = true;
-      CHECKS.execute(this::check);
+      CHECKS.execute(() -> check(isAsked));
     }
   }
 
@@ -126,10 +127,13 @@ public final class Scrubber {
     }
   }
 
-  private void check() {
+  private void check(boolean isAsked) {
     long beganNs = System.nanoTime();
     try {
-      faults.journalChecked(confirmedDamage());
+      requireOpen();
+      if (isAsked || faults.journalDamage().isPresent()) {
+        faults.journalChecked(confirmedDamage());
+      }
       if (!Arrays.equals(schema, readSchema())) {
         requireOpen();
         DurableFiles.replace(schemaFile, draft -> Files.write(draft, schema));
