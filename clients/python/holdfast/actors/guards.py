@@ -112,7 +112,7 @@ def _risk(name: str, is_shared: bool) -> str:
     fate = ("all actors of the class in one worker share the change, and a restart loses it" if is_shared
             else "the next call does not get the change")
     return ("a method has changed '%s', which is not part of the state, so %s. Keep it in an annotated attribute, or "
-            "begin its name with _ if it is a cache" % (name, fate))
+            "in a _name of the class body if it is a cache" % (name, fate))
 
 
 def _differ(one: Any, other: Any) -> bool:
@@ -347,8 +347,8 @@ class CacheWatch:
                 names.append(part.name)
         for name in names:
             fate = "the next call does not get it" if name in members else "all its actors in this worker share it"
-            watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. That is right for "
-                                      "a cache. Keep anything else in an annotated attribute without _ or ClassVar"
+            watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. A cache lasts in "
+                                      "the class body. Keep data in an annotated attribute without _ or ClassVar"
                                       % (name, fate))
 
 

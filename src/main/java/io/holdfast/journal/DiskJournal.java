@@ -73,6 +73,7 @@ public class DiskJournal implements Journal {
   private volatile RecordQueue queue; // null until the journal has been read
   private volatile int percentRead; // until then
   private volatile Snapshots snapshots; // set before the queue
+  private volatile Scrubber scrubber; // likewise
   private LogWriter writer; // null until the journal has been read; used by the starting thread
   private LogReplay reading; // null once Ratis is closed; used by the starting thread
 
@@ -226,8 +227,8 @@ public class DiskJournal implements Journal {
     RecordQueue waiting = disk.queue(term, writer);
     snapshots = new Snapshots(disk, replayed, replica, waiting, checkpoints,
         new LogShortener(disk.files(), disk.snapshotter())::run);
+    scrubber = new Scrubber(disk, replica, new LoneRepairs());
     queue = waiting;
-    Scrubber scrubber = new Scrubber(disk, replica, new LoneRepairs());
     disk.watchRoom(() -> {
       snapshots.makeRoom();
       scrubber.look();
@@ -254,14 +255,17 @@ public class DiskJournal implements Journal {
     @Override
     public void rebuildScratch() {
       try {
-        if (!snapshots.rebuildScratch()) {
+        if (!disk.room().forLess()) {
+          disk.faults().notRebuilt("the disk is full. Free space, and the host tries again within a minute");
+          return;
+        } else if (!snapshots.rebuildScratch()) {
           return;
         } else if (!disk.faults().hasLoss()) {
           log.info("the file of the actors was rebuilt from the journal");
         }
-        disk.faults().notRebuilt("a single host makes the files of queues only at its start");
+        disk.faults().notRebuilt("a single host makes the files of queues only at its start. Restart this host");
       } catch (RuntimeException | OutOfMemoryError e) {
-        disk.faults().notRebuilt(e.toString());
+        disk.faults().notRebuilt(e.getMessage() + ". The host tries again; if that does not help, restart it");
         throw e;
       }
     }
@@ -390,7 +394,7 @@ public class DiskJournal implements Journal {
   @ApiStatus.Internal
   @Override
   public Future<Void> checkpoint() {
-    return queue == null ? Future.succeededFuture() : snapshots.checkpoint();
+    return queue == null ? Future.succeededFuture() : scrubber.beforeStop().compose(sound -> snapshots.checkpoint());
   }
 
   // ---------------------------------------------------------------- the end

@@ -102,7 +102,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
 
     @ApiStatus.Internal
     public boolean concernsDisk() {
-      return objects.isEmpty() && text.startsWith(OF_DISK);
+      return objects.isEmpty() && (text.startsWith(OF_DISK) || text.startsWith("Idle actors and entries cannot"));
     }
 
     /** The text, after the name of the object if it does not have that itself. */

@@ -252,6 +252,7 @@ class BitFlipTest {
     assertJournalIsWhole();
   }
 
+  @ReleaseTest
   @Test
   void anActorThatOnlyTheRebuildHasWrittenToTheFileCanBeDropped() throws Exception {
     System.setProperty(REST, "1");
@@ -309,6 +310,7 @@ class BitFlipTest {
   @Test
   void aBackupThatMeetsDamageStartsTheRepairAndSnapshotsThatFailAreShown() throws Exception {
     BitFlips.anywhere(files(SNAPSHOT).get(0), random);
+    assertThat(CommandRun.run(directory, Map.of(), "journal", "check").err().toString()).contains("first start the");
     start();
     LogFiles log = new LogFiles(data().resolve("journal"));
     TermIndex last = log.last();
@@ -345,6 +347,15 @@ class BitFlipTest {
     assertJournalIsWhole();
   }
 
+  @ReleaseTest
+  @Test
+  void aStopRepairsWhatTheNextStartCouldNotRead() throws Exception {
+    start();
+    BitFlips.inText(files("journal/current/log_inprogress").get(0), "owes 1");
+    assertJournalIsWhole();
+  }
+
+  @ReleaseTest
   @Test
   void aDamagedSchemaIsWrittenAgain() throws Exception {
     System.setProperty(REST, "1");
@@ -360,7 +371,7 @@ class BitFlipTest {
     System.setProperty(REST, "1");
     start();
     BitFlips.anywhere(files("journal/scratch/facts").get(3), random);
-    Events.until(() -> journal.health().problems().toString().contains("restart this host"), "the advice");
+    Events.until(() -> journal.health().problems().toString().contains("Restart this host"), "the advice");
     stop();
     assertWholeOrRefused("scratch");
   }

@@ -317,6 +317,10 @@ public final class JournalCommand implements CliCommand {
         if (partitions.size() > 1) {
           terminal.say("checked this host's copies of " + named(partitions));
         }
+        if (found.problems() > 0 && Files.exists(journal.directory().resolve("checkpoint"))) {
+          terminal.say("note: before you restore or cut anything, first start the host with the same version. If it "
+              + "can start from its checkpoint, it repairs the journal without a loss");
+        }
         found.unknownTypes().forEach(type -> terminal.say("note: type '" + type + "' was checked against the recorded "
             + "schema only; to check it "
             + "fully, give its class with --deploy and --classpath"));

@@ -128,7 +128,7 @@ public final class DiskFaults {
     return !lost.isEmpty();
   }
 
-  /** Says why the scratch files that are still lost were not rebuilt. */
+  /** Says why the scratch files that are still lost were not rebuilt, and what to do. */
   public synchronized void notRebuilt(String why) {
     whyNoRebuild = hasLoss() ? why : null;
   }
@@ -145,11 +145,12 @@ public final class DiskFaults {
     journalDamage().ifPresent(damage -> problems.add("The journal is damaged (" + damage + "). "
         + (hasLoss() && failedSnapshots > 0 ? "It cannot be replaced, because a scratch file is damaged, too. Keep the "
         + "host running, and follow 'Damaged files' in docs/durability.md."
-        : "The host replaces the file with a new snapshot. Keep it running until then, and check its disk.")));
+        : "The host replaces the file with a new snapshot. Keep it running until then, and check that its disk works "
+        + "and has room.")));
     ofScratch.values().stream().findFirst().ifPresent(damage -> problems.add("A scratch file is damaged (" + damage
-        + "), and calls that need it fail. " + (whyNoRebuild == null || !ofJournal.isEmpty()
-        ? "The host rebuilds it from the journal." : "It was not rebuilt: " + whyNoRebuild
-        + ". The journal has its data: check the disk, and restart this host.")));
+        + "), and calls that need it fail." + (!ofJournal.isEmpty() ? "" : whyNoRebuild == null
+        ? " The host rebuilds it from the journal."
+        : " The journal has its data, but the file was not rebuilt: " + whyNoRebuild + ".")));
     if (problems.isEmpty() && latest != null && nanos.getAsLong() - repairedNs < SHOWN_AFTER_REPAIR_NS) {
       problems.add("A damaged file was replaced (" + latest + "). No data is lost; check the disk.");
     }

@@ -7,6 +7,7 @@ import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.system.DurableFiles;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,9 @@ public final class Scrubber {
   private static final long FIRST_RETRY_NS = SECOND_NS / 4;
   private static final long LONGEST_RETRY_NS = 60 * SECOND_NS;
   private static final long SECOND_LOOK_NS = SECOND_NS / 10;
+  /** A stop has a few seconds in all, so it looks for new damage only in a journal of at most this size. */
+  private static final long CHECKED_AT_STOP_BYTES = 256 << 20;
+  private static final long LONGEST_AT_STOP_NS = 2 * SECOND_NS;
   /** All journals share these, so the load on the disk and the heap does not grow with the number of partitions. */
   private static final Executor PASSES = thread("journal-scrub");
   private static final Executor CHECKS = thread("journal-repair");
@@ -104,6 +108,25 @@ public final class Scrubber {
       isChecking = true;
       CHECKS.execute(() -> check(isAsked));
     }
+  }
+
+  /** Repairs the snapshot and the log for a moment, because the good copy ends with the host. Never fails. */
+  public Future<Void> beforeStop() {
+    long untilNs = System.nanoTime() + LONGEST_AT_STOP_NS;
+    Future<Void> repaired = JournalThreads.call(CHECKS, () -> {
+      boolean isDue = faults.journalDamage().isPresent() || disk.files().bytes() <= CHECKED_AT_STOP_BYTES;
+      while (isDue && System.nanoTime() - untilNs < 0) {
+        faults.journalChecked(confirmedDamage());
+        isDue = faults.journalDamage().isPresent();
+        if (isDue) {
+          repairs.endSegment();
+          repairs.snapshot();
+        }
+      }
+      return null;
+    });
+    return Future.fromCompletionStage(repaired.toCompletionStage().toCompletableFuture()
+        .orTimeout(LONGEST_AT_STOP_NS, TimeUnit.NANOSECONDS)).otherwiseEmpty();
   }
 
   private boolean needsRepair() {

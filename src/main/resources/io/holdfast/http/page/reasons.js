@@ -5,7 +5,7 @@
  * `failed` or `disk`.
  */
 export function reasonOf({ reason, objects, text }, { nodes, losses, actors }) {
-  if (objects.length === 0 && text.startsWith('Disk of host ')) {
+  if (objects.length === 0 && /^(Disk of host|Idle actors and entries cannot) /.test(text)) {
     return 'disk';
   }
   if (actors.some(({ stalls }) => stalls.some(({ actor }) => actor === objects[0]))) {
