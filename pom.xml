@@ -26,8 +26,14 @@
     <documented.sources>${project.build.directory}/documented-sources</documented.sources>
     <!-- what the archive has as javadoc/. Only a release makes it; other builds must not pack an old one -->
     <archive.javadoc>${project.build.directory}/no-javadoc</archive.javadoc>
+    <!-- the content of the artifact holdfast-host, which is only its POM -->
+    <host.content>${project.build.directory}/holdfast-host</host.content>
     <image.architecture>amd64</image.architecture>
     <ratis.version>3.3.0</ratis.version>
+    <micrometer.version>1.16.9</micrometer.version>
+    <mvstore.version>2.4.240</mvstore.version>
+    <picocli.version>4.7.7</picocli.version>
+    <htm.version>3.1.1</htm.version>
     <junit.version>5.13.4</junit.version>
     <!-- the launcher sets the same options, except for -Xmx -->
     <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler}</test.jvm.options>
@@ -72,7 +78,7 @@
   <dependencies>
     <!--
       Optional dependencies are in the runnable jar, but do not reach applications that depend on this artifact. The
-      table in docs/java.md says who has to add which.
+      artifact holdfast-host brings them: add a new one to src/assembly/holdfast-host/pom.xml, too.
     -->
     <dependency>
       <groupId>io.vertx</groupId>
@@ -102,15 +108,16 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <!-- idle actors on disk -->
+      <!-- Keeps idle actors on disk. Holdfast's jar contains a relocated copy: see the Shade plugin. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
-      <version>2.4.240</version>
+      <version>${mvstore.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.16.9</version>
+      <version>${micrometer.version}</version>
       <exclusions>
         <exclusion>
           <!-- only for percentiles that are worked out here -->
@@ -126,7 +133,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.16.9</version>
+      <version>${micrometer.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -162,7 +169,7 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-      <version>4.7.7</version>
+      <version>${picocli.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -188,7 +195,7 @@
       <!-- Preact with htm, for the page -->
       <groupId>org.mvnpm</groupId>
       <artifactId>htm</artifactId>
-      <version>3.1.1</version>
+      <version>${htm.version}</version>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
@@ -323,6 +330,24 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
+        <executions>
+          <execution>
+            <id>holdfast-host</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${host.content}/META-INF/maven/io.holdfast/holdfast-host</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/assembly/holdfast-host</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- .ci/lint names the files -->
@@ -436,8 +461,30 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <!-- the jar of an earlier build contains MVStore already -->
+              <forceCreation>true</forceCreation>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- a jar, so that applications need not declare the dependency's type -->
+            <id>holdfast-host</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>host</classifier>
+              <classesDirectory>${host.content}</classesDirectory>
+              <attach>false</attach>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
+            </configuration>
+          </execution>
           <execution>
             <!-- IDEs show the Javadoc of these -->
             <id>sources</id>
@@ -464,6 +511,40 @@
         <version>3.6.1</version>
         <executions>
           <execution>
+            <!-- The H2 database has classes of the same names, and an application may use any version of it. -->
+            <id>relocate-mvstore</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>com.h2database:h2-mvstore</include>
+                </includes>
+              </artifactSet>
+              <extraArtifacts>
+                <extraArtifact>com.h2database:h2-mvstore:${mvstore.version}</extraArtifact>
+              </extraArtifacts>
+              <relocations>
+                <relocation>
+                  <pattern>org.h2.</pattern>
+                  <shadedPattern>io.holdfast.shaded.h2.</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>com.h2database:h2-mvstore</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+          <execution>
+            <id>runnable-jar</id>
             <phase>package</phase>
             <goals>
               <goal>shade</goal>
@@ -525,6 +606,24 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <!-- It is no module, because a project that builds a jar cannot have modules. -->
+            <id>holdfast-host</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/holdfast-host.jar</file>
             </configuration>
           </execution>
         </executions>

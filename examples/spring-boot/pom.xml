@@ -26,19 +26,8 @@
     </dependency>
     <dependency>
       <groupId>io.holdfast</groupId>
-      <artifactId>holdfast</artifactId>
+      <artifactId>holdfast-host</artifactId>
       <version>0.5.0</version>
-    </dependency>
-    <!-- these two keep the objects on disk -->
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
-      <version>3.3.0</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
-      <version>3.3.0</version>
     </dependency>
   </dependencies>
 

@@ -20,7 +20,7 @@ public final class MissingDependency extends IllegalStateException {
       Class.forName(className, false, MissingDependency.class.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw new MissingDependency(user + " needs the dependency " + artifact + ", which is not on the class path; add "
-          + "it in the version that Holdfast's pom.xml names");
+          + "io.holdfast:holdfast-host, in the version of Holdfast, which brings all that a host needs");
     }
   }
 }

@@ -243,7 +243,8 @@ public final class HttpEntrance {
     OwnThreads.HOST.run(request.vertx(), this::metrics).compose(MetricsPage::text)
         .onSuccess(text -> request.response().putHeader(HttpHeaders.CONTENT_TYPE, MetricsPage.FORMAT).end(text))
         .onFailure(e -> request.fail(e instanceof NoClassDefFoundError ? new Unavailable("this application has no "
-            + "micrometer-registry-prometheus; add it, or bind host.metrics() to a registry of your own") : e));
+            + "micrometer-registry-prometheus; add io.holdfast:holdfast-host, or bind host.metrics() to a registry of "
+            + "your own") : e));
   }
 
   private synchronized MetricsPage metrics() {

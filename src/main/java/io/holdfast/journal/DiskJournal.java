@@ -52,8 +52,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A journal on this machine's disk: a log that is forced to the disk before calls are answered, and snapshots that
  * shorten it. docs/durability.md describes the guarantees, docs/journal-format.md the files. Needs
- * {@code ratis-server} and {@code ratis-metrics-default} of {@code org.apache.ratis}, which are optional dependencies
- * of Holdfast.
+ * Apache Ratis, which the dependency {@code io.holdfast:holdfast-host} brings.
  */
 public class DiskJournal implements Journal {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);

@@ -99,7 +99,7 @@ class JavaArtifactIT {
     String section = guide.replaceAll("(?s).*\n## First program\n(.*?)\n## .*", "$1");
     Files.writeString(directory.resolve("Jobs.java"), ReadmeIT.blocks("java", section).get(0));
     List<String> commands = ReadmeIT.blocks("sh", section).get(0).lines().toList();
-    writeProject(managed, ReadmeIT.blocks("xml", guide).get(0), "");
+    writeProject(managed, ReadmeIT.blocks("xml", guide).get(0).replace("holdfast-host", "holdfast"), "");
     assertThat(commands).hasSize(2);
 
     Map<String, String> own = MavenRepository.in(directory);
@@ -181,14 +181,15 @@ class JavaArtifactIT {
         }
         """);
     Ended application = javaWithoutThem("Missing");
-    assertThat(application.out()).as("%s", application).hasSize(4);
+    assertThat(application.out()).as("%s", application).hasSize(4)
+        .allMatch(message -> message.contains("add io.holdfast:holdfast-host"));
     assertThat(application.out().get(0)).startsWith("a journal needs the dependency org.apache.ratis:ratis-server");
     assertThat(application.out().get(1)).contains("org.apache.ratis:ratis-server");
     assertThat(application.out().get(2)).contains("io.vertx:vertx-hazelcast");
     assertThat(application.out().get(3)).contains("io.vertx:vertx-web");
     Ended command = javaWithoutThem("io.holdfast.Main");
     assertThat(command.code()).as("%s", command).isEqualTo(2);
-    assertThat(command.onlyError()).contains("info.picocli:picocli");
+    assertThat(command.onlyError()).contains("info.picocli:picocli", "add io.holdfast:holdfast-host");
   }
 
   private Ended javaWithoutThem(String program) throws Exception {

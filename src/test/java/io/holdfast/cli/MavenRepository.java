@@ -4,6 +4,8 @@ import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.TestExtent;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,11 +37,18 @@ final class MavenRepository {
       link(there, repository, "io");
       link(there.resolve("io"), repository.resolve("io"), "holdfast");
     }
-    String version = ownVersion();
-    Path holdfast = Files.createDirectories(repository.resolve("io/holdfast/holdfast/" + version));
-    Files.copy(Path.of("pom.xml"), holdfast.resolve("holdfast-" + version + ".pom"));
-    Files.copy(Path.of("target/holdfast.jar"), holdfast.resolve("holdfast-" + version + ".jar"));
+    install("holdfast", repository);
+    install("holdfast-host", repository);
     return Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED + " -Dmaven.repo.local=" + repository);
+  }
+
+  private static void install(String artifact, Path repository) throws IOException {
+    String name = artifact + "-" + ownVersion();
+    Path place = Files.createDirectories(repository.resolve("io/holdfast/" + artifact + "/" + ownVersion()));
+    Path jar = Files.copy(Path.of("target", artifact + ".jar"), place.resolve(name + ".jar"));
+    try (FileSystem content = FileSystems.newFileSystem(jar)) {
+      Files.copy(content.getPath("META-INF/maven/io.holdfast", artifact, "pom.xml"), place.resolve(name + ".pom"));
+    }
   }
 
   /** JUnit would warn about each of them. */
