@@ -2,7 +2,7 @@
 import copy
 import functools
 import json
-from collections import Counter, defaultdict, deque
+from collections import defaultdict, deque
 from dataclasses import is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -23,7 +23,8 @@ from . import turns as actor_turns
 from .calls import Method, Mismatch
 from .entries import declared
 from .entry_drafts import EntryEffects
-from .kit_entries import HEAVIEST_CHANGE, KitEntries, weight
+from .kit_entries import HEAVIEST_CHANGE, KitEntries
+from .kit_loads import Load, weight
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
 from .rules import rules_of
@@ -38,6 +39,8 @@ MOST_STEPS = 100_000
 # The limits of a host.
 MOST_BYTES, MOST_RESULT_BYTES, MOST_BOUND_BYTES = 1 << 20, 1_000_000, 32 << 10
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
+MOST_TOTAL_BYTES = 16 << 20  # of the outbox of one actor, of its failed messages, and of its reminders
+LONGEST_NAME = 255
 LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
 PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
 
@@ -66,10 +69,11 @@ class ActorKit(Generic[A]):
         self._reminders: Dict[str, Dict[str, Dict[str, Any]]] = {}
         self._stubs: Dict[str, Callable[[Message], Any]] = {}
         self._outbox: Deque[Letter] = deque()
-        self._unsent: "Counter[str]" = Counter()  # by sender
-        self._to_itself: "Counter[str]" = Counter()  # of those
+        self._unsent: Dict[str, Load] = defaultdict(Load)  # by sender
+        self._to_itself: Dict[str, Load] = defaultdict(Load)  # of those
         self._full: Set[str] = set()  # actors whose outboxes have lacked room
         self._failed: Dict[str, List[Letter]] = {}
+        self._kept: Dict[str, Load] = defaultdict(Load)  # of those
         self._running: List[str] = []
         self._tasks = KitTasks(self._deliver)
         self._tasks_made = 0
@@ -177,6 +181,7 @@ class ActorKit(Generic[A]):
         """Removes one of `failed`. A request or task that waits goes to its `or_else`, with Unknown."""
         if not failed.waits:
             self._failed[failed.actor].remove(failed)
+            self._kept[failed.actor] += failed.load * -1
             self._planned.get(failed.actor, {}).pop(failed, None)
         elif failed.reminder is not None:
             self._end_turn(failed.actor, failed.reminder)
@@ -226,7 +231,7 @@ class ActorKit(Generic[A]):
         due = own.pop(name)
         if every_ms := due["every_ms"]:
             at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
-            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args")}, at_ms=at_ms)
+            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args", "bytes")}, at_ms=at_ms)
         return due
 
     def _remind(self, actor: str, name: str) -> bool:
@@ -254,6 +259,8 @@ class ActorKit(Generic[A]):
 
     def _post(self, letter: Letter) -> None:
         letter.since_ms = self._now_ms
+        # A host holds outcomes back until they have room, so their size must not fail an operation here.
+        letter.load = Load(1) if letter.planned("is_outcome") else Load.of([letter.message.args])
         if letter.planned("task"):
             self._tasks.open[letter] = self._now_ms
         else:
@@ -263,9 +270,9 @@ class ActorKit(Generic[A]):
         self._count(letter, 1)
 
     def _count(self, letter: Letter, more: int) -> None:
-        self._unsent[letter.actor] += more
+        self._unsent[letter.actor] += letter.load * more
         if letter.message.object == letter.actor:
-            self._to_itself[letter.actor] += more
+            self._to_itself[letter.actor] += letter.load * more
 
     def _may_wait(self, letter: Letter) -> bool:
         """For its target to be created."""
@@ -365,7 +372,8 @@ class ActorKit(Generic[A]):
             if (earlier.reminder, earlier.message) == (failed.reminder, failed.message):
                 earlier.times, earlier.error = earlier.times + 1, failed.error
                 return
-        own.append(replace(failed, waits=False, times=1))
+        own.append(replace(failed, waits=False, times=1, load=Load.of([failed.message.args])))
+        self._kept[letter.actor] += own[-1].load
         if failed.plan is not None:
             self._planned[letter.actor][own[-1]] = None
 
@@ -418,8 +426,8 @@ class ActorKit(Generic[A]):
         result = copy.deepcopy(outcome.result) if travels else outcome.result
         if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
             raise refusal
-        if outcome.effects is not None:
-            if actor_turns.only_reads(kind._methods.get(call.op)):
+        if outcome.effects is not None and self._has_effect(name, outcome.effects):
+            if actor_turns.only_reads(kind._methods.get(call.op)) and not (letter and letter.reminder):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
             self._check(name, outcome.effects, outcome.messages)
             self._add_change(name, outcome.effects, outcome.messages)
@@ -432,6 +440,14 @@ class ActorKit(Generic[A]):
                         % (name, call.op, message.op, message.object))
             self._commit(name, outcome.effects, outcome.messages)
         return result
+
+    def _has_effect(self, name: str, effects: Dict[str, Any]) -> bool:
+        """False if the method has only deleted or cancelled what does not exist."""
+        if effects["state"] is not None or effects["deleted"] and name in self._states or any(
+                effects.get(part) for part in ("reminders", "cancelled", "to_actors", "plans", "entries")):
+            return True
+        return any(effects["deleted"] or each.planned("name") in effects.get("cancelled_tasks", ())
+                   for each in self._planned.get(name, ()))
 
     def _add_change(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         """What a host sends for a class with changes_to."""
@@ -453,7 +469,8 @@ class ActorKit(Generic[A]):
     def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         """Refuses what a host would."""
         reminders = effects["reminders"]
-        kept = {*self._reminders.get(name, ()), *(each["name"] for each in reminders)} - set(effects["cancelled"])
+        known = {**self._reminders.get(name, {}), **{each["name"]: each for each in reminders}}
+        kept = known.keys() - effects["cancelled"]
         tasks = _tasks_in(effects)
         bound = [each[which]["args"] for each in effects.get("plans", ()) for which in ("then", "or_else")
                  if each[which]]
@@ -469,9 +486,17 @@ class ActorKit(Generic[A]):
                            *(("task", each["args"]) for each in tasks)):
             if _least_bytes(data) > MOST_BYTES:
                 raise TooLarge("a %s of %s has more than 1 MiB as JSON, the limit; keep less in it" % (what, name))
+        for each in reminders:
+            each["bytes"] = weight(each["args"])
+        if reminders and sum(known[each]["bytes"] for each in kept) > MOST_TOTAL_BYTES:
+            raise TooLarge("the reminders of %s have more than %d bytes together, the limit; cancel some, or give them "
+                           "smaller arguments" % (name, MOST_TOTAL_BYTES))
         if any(not 0 < len(each["name"]) <= LONGEST_REMINDER_NAME or each["at_ms"] > LATEST_MS for each in reminders):
             raise BadArguments("a reminder has a name of 1 to %d characters, and comes before the year 2286; check its "
                                "name and the unit of its time" % LONGEST_REMINDER_NAME)
+        if any(to_actor and len(each.object) > LONGEST_NAME for each, to_actor in zip(messages, effects["to_actors"])):
+            raise BadArguments("the name of an actor has at most %d characters, with its type and escapes; use a "
+                               "shorter key" % LONGEST_NAME)
         if any(not each.object or each.op == "drop" for each in messages):
             raise BadArguments("an actor cannot send drop, or call the host; send other calls of objects")
 
@@ -479,18 +504,25 @@ class ActorKit(Generic[A]):
         """In the outbox, and among the failed messages. A message may fill the outbox twice, a refusal three times."""
         known = {*self._reminders.get(name, ()), letter and letter.reminder}
         adds = any(each["name"] not in known for each in (outcome.effects or {})["reminders"])
-        more = len(outcome.messages) + len(_tasks_in(outcome.effects or {}))
-        if len(self._failed.get(name, ())) >= MOST_MESSAGES and (more or adds):
+        more = Load.of([*(each.args for each in outcome.messages),
+                        *(each["args"] for each in _tasks_in(outcome.effects or {}))])
+        limit, kept = Load(MOST_MESSAGES, MOST_TOTAL_BYTES), self._kept[name]
+        if (kept.count >= limit.count or kept.bytes >= limit.bytes) and (more.count or adds):
             raise TooLarge("%s keeps %d failed messages, so it cannot send or add a reminder; retry or discard them"
-                           % (name, MOST_MESSAGES))
+                           % (name, kept.count))
+        if more.exceeds(limit):
+            raise TooLarge("a call of %s has sent %d messages of %d bytes, and its outbox takes %d messages or %d "
+                           "bytes; send the rest in a later call"
+                           % (name, more.count, more.bytes, limit.count, limit.bytes))
         outboxes = 1 if letter is None or letter.reminder else 3 if letter.about else 2
-        if more and self._unsent[name] + more > outboxes * MOST_MESSAGES:
+        if more.count and (self._unsent[name] + more).exceeds(limit * outboxes):
             is_own = outboxes > 1 and letter and letter.actor == name
-            if is_own and self._to_itself[name] + more > outboxes * MOST_MESSAGES:
+            if is_own and (self._to_itself[name] + more).exceeds(limit * outboxes):
                 raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
                                "Keep the backlog in a queue, and send fewer messages at a time" % name)
             self._full.add(name)
-            raise Unavailable("the outbox of %s is full, at %d messages; try again later" % (name, MOST_MESSAGES))
+            raise Unavailable("the outbox of %s is full, at %d messages or %d bytes; try again later"
+                              % (name, limit.count, limit.bytes))
 
     def _commit(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
         if effects["deleted"]:

@@ -7,15 +7,8 @@ from typing import Any, Dict, List
 from ..errors import TooLarge
 from .entries import MOST_NAMES
 from .entry_pages import Range, Stored
-from .values import COLLECTIONS
 
 HEAVIEST_CHANGE = 16 << 20  # of an item for changes_to
-
-
-def weight(data: Any) -> int:
-    """As a host weighs a message."""
-    parts = [*data, *data.values()] if type(data) is dict else data if type(data) in COLLECTIONS else ()
-    return 8 + (len(data) if type(data) in (str, bytes) else sum(map(weight, parts)))
 
 
 class _Space:

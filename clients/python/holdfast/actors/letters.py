@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any, Dict, Optional
 
 from . import Message
+from .kit_loads import Load
 
 
 @dataclass(eq=False)
@@ -22,6 +23,7 @@ class Letter:
     result: Any = None
     about: Optional["Letter"] = None  # the one that has failed, if this calls refused()
     plan: Optional[Dict[str, Any]] = None  # of a request, a task, or the outcome of one. Its retry has the same
+    load: Load = Load()  # what it counts for in the outbox, or among the failed messages
 
     @property
     def stack(self) -> str:
