@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /**
  * Keeps every record as the bytes that a disk would have, in entries of a few records, and gives them back through the
- * codecs. It keeps at once and survives nothing.
+ * codecs. It keeps at once. A later host that starts with the same instance replays the records.
  */
 public final class KeepingJournal implements Journal {
   private static final int RECORDS_IN_AN_ENTRY = 3;
@@ -98,6 +98,7 @@ public final class KeepingJournal implements Journal {
   @Override
   public Future<Void> start(Replica host) {
     replica = host;
+    read(host::replay);
     host.own();
     return Future.succeededFuture();
   }

@@ -1,0 +1,103 @@
+package io.holdfast.contract;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Runs the cases of {@code clients/contract/actors} on all four targets. {@code -Dholdfast.cases=REGEX} selects some
+ * by their titles, such as {@code java kit, tasks: …}.
+ */
+@LongTest
+class ActorContractTest {
+  /** A case on a host waits most of the time, so several run at once. */
+  private final ExecutorService threads = Executors.newFixedThreadPool(4);
+  private final Map<Thread, PuppetProcess> pythons = new ConcurrentHashMap<>();
+
+  @TestFactory
+  List<DynamicTest> everyCaseHoldsOnEveryTarget() throws IOException {
+    return begin(false);
+  }
+
+  @ReleaseTest
+  @TestFactory
+  List<DynamicTest> theLargeCasesHoldToo() throws IOException {
+    return begin(true);
+  }
+
+  private List<DynamicTest> begin(boolean large) throws IOException {
+    String selected = ".*(" + System.getProperty("holdfast.cases", "") + ").*";
+    List<DynamicTest> tests = new ArrayList<>();
+    try (Stream<Path> files = Files.list(Path.of("clients/contract/actors"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".json")).sorted().toList()) {
+        for (ActorCase each : ActorCase.in(file)) {
+          for (String target : ActorCase.TARGETS) {
+            String title = target + ", " + file.getFileName().toString().replace(".json", ": ") + each.name();
+            if (file.endsWith("large.json") == large && each.runsOn(target) && title.matches(selected)) {
+              tests.add(begin(title, each, target));
+            }
+          }
+        }
+      }
+    }
+    return tests;
+  }
+
+  private DynamicTest begin(String title, ActorCase each, String target) {
+    Future<?> run = threads.submit(() -> {
+      try (ActorTarget opened = open(target, each.actor())) {
+        new ActorCaseRun(each, opened, target.startsWith("python")).run();
+      } catch (AssertionError e) {
+        throw new AssertionError(title + ": " + e.getMessage(), e.getCause()); // Maven does not print the title
+      }
+    });
+    return dynamicTest(title, () -> {
+      try {
+        run.get(3, TimeUnit.MINUTES);
+      } catch (ExecutionException e) {
+        throw e.getCause();
+      }
+    });
+  }
+
+  private ActorTarget open(String target, String actor) {
+    return switch (target) {
+      case "java host" -> new HostTarget(actor, null);
+      case "python worker" -> new HostTarget(actor, python());
+      case "java kit" -> new JavaKitTarget(actor);
+      default -> new PythonKitTarget(actor, python());
+    };
+  }
+
+  private PuppetProcess python() {
+    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
+    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
+    return pythons.computeIfAbsent(Thread.currentThread(), thread -> new PuppetProcess(python.get()));
+  }
+
+  @AfterEach
+  void stop() {
+    threads.shutdownNow();
+    pythons.values().forEach(PuppetProcess::kill);
+  }
+}
