@@ -253,12 +253,13 @@ def constructors():
 
 
 def worker():
-    """One file that runs wherever it is copied: worker_template.py with the modules of holdfast/workers."""
+    """One file that runs wherever it is copied: worker_template.py with holdfast/workers and backoff.py."""
     head, tail = (HERE / "worker_template.py").read_text(encoding="utf-8").split("\n", 1)[1].split("_MODULES = {}\n")
     whole = ("#!/usr/bin/env python3\n# Written by generate.py from worker_template.py and the folder workers: do not "
              "edit.\n" + head + "_MODULES = {}\n")
-    for file in sorted((PACKAGE / "workers").glob("*.py")):
-        source = file.read_text(encoding="utf-8")
+    for file in [*sorted((PACKAGE / "workers").glob("*.py")), PACKAGE / "backoff.py"]:
+        # backoff.py is outside that folder, so that a client can import it without all the code of workers
+        source = file.read_text(encoding="utf-8").replace("from ..backoff ", "from .backoff ")
         if "'''" in source:
             sys.exit("%s has three single quotes, which would end its text in worker.py; use double ones" % file)
         name = "holdfast_worker" + ("" if file.stem == "__init__" else "." + file.stem)

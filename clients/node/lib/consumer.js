@@ -2,6 +2,7 @@
 const { setMaxListeners } = require('node:events');
 const { setTimeout: pause } = require('node:timers/promises');
 const { inspect } = require('node:util');
+const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
 
 const LONGEST_MS = 24 * 86_400_000; // timers take little more
@@ -68,7 +69,7 @@ async function settle(call, { onError }, job) {
 async function run(queue, { id, item, count }, work, options) {
   const { lease, timeLimit, backoff, maxBackoff } = options;
   const lost = new AbortController();
-  const usualDelay = Math.min(maxBackoff, backoff * 2 ** Math.min(count - 1, 32));
+  const usualDelay = backoffMs(backoff, maxBackoff, count - 1);
   let settled;
   const fail = (error, { retry = true, delay = usualDelay } = {}) => {
     if (!settled) {

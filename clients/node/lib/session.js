@@ -1,4 +1,5 @@
 'use strict';
+const { backoffMs } = require('./backoff.js');
 const { CallNumbers } = require('./call-numbers.js');
 const { errors } = require('./errors.js');
 const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
@@ -324,7 +325,7 @@ class Session {
   }
 
   async #reconnect() {
-    let pause = FIRST_RETRY_MS;
+    let pauses = 0;
     for (let tried = 1; !this.#isOver(); tried++) {
       const before = this.#welcome;
       try {
@@ -336,8 +337,8 @@ class Session {
       }
       if (tried % this.#places.length === 0) {
         const lease = this.#welcome?.lease || Infinity; // while it can be resumed, there are several attempts
-        const about = Math.min(pause, LONGEST_RETRY_MS, Math.max(FIRST_RETRY_MS, lease / 8));
-        pause *= 2;
+        const longest = Math.min(LONGEST_RETRY_MS, Math.max(FIRST_RETRY_MS, lease / 8));
+        const about = backoffMs(FIRST_RETRY_MS, longest, pauses++);
         await this.#pause(about * (0.5 + Math.random())); // so that not all clients of a host return at once
       }
     }

@@ -3,6 +3,7 @@
 const { setTimeout: sleep } = require('node:timers/promises');
 const { inspect } = require('node:util');
 const { actorName } = require('./actor-names.js');
+const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
 
 const PAGE = 1_000;
@@ -45,7 +46,8 @@ class States {
    */
   async #read(ask, signal, patienceMs = this.#session.patience) {
     const endMs = performance.now() + patienceMs;
-    for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs)) {
+    for (let pauses = 0; ; pauses++) {
+      const pauseMs = backoffMs(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, pauses);
       try {
         return await ask(this.#host.with({ signal }));
       } catch (error) {

@@ -2,6 +2,7 @@
 const { setTimeout: delay } = require('node:timers/promises');
 const { inspect } = require('node:util');
 const { Attachment } = require('./attachment.js');
+const { backoffMs } = require('./backoff.js');
 const { Holdfast, openSession } = require('./holdfast.js');
 const { Hosted, given } = require('./hosted.js');
 const { Reference } = require('./values.js');
@@ -117,17 +118,17 @@ class Worker {
   /** Attaches again whenever it has lost the host. */
   async #remain() {
     const { signal } = this.#closing;
-    let pause = SHORTEST_PAUSE_MS;
+    let failures = 0;
     await this.#stay.ended;
     while (!signal.aborted) {
       try {
-        await delay(pause, undefined, { signal });
+        await delay(backoffMs(SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS, failures), undefined, { signal });
         this.#stay = await this.#begin();
-        pause = SHORTEST_PAUSE_MS;
+        failures = 0;
         if (signal.aborted) await this.#stay.finish();
         await this.#stay.ended;
       } catch {
-        pause = Math.min(LONGEST_PAUSE_MS, 2 * pause); // the host is away
+        failures++; // the host is away
       }
     }
   }

@@ -9,6 +9,7 @@ from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
 from .actor_names import proxy_type
 from .aio_proxies import classes
 from .aio_proxy import pinned
+from .backoff import backoff_pause
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .lookout import POLL_S, Lookout
 from .outages import tell
@@ -427,7 +428,7 @@ class Connection:
     async def _reconnect(self) -> None:
         while self.stream is None and not self.closed:
             if self.attempts >= len(self.settings.addresses):
-                await asyncio.sleep(min(LONGEST_PAUSE_S, self.tick, 0.02 * 2 ** min(self.attempts, 9))
+                await asyncio.sleep(backoff_pause(0.02, min(LONGEST_PAUSE_S, self.tick), self.attempts)
                                     * random.uniform(0.5, 1))
             self.attempts += 1
             self.turn += 1

@@ -6,6 +6,7 @@ import traceback
 from typing import Any, Generic, Iterator, Optional, Tuple, TypeVar
 
 from . import sigterm
+from .backoff import backoff_pause
 from .errors import NoSuchObject, NotOwner, ObjectGone, Timeout, Unavailable, Unknown
 from .outages import tell
 from .results import Delivery
@@ -163,7 +164,7 @@ class BaseJob(Generic[V]):
     def _failure(self, error: object, retry: bool = True, delay: Optional[Span] = None) -> Tuple[int, str, bool, float]:
         """Logs the error. @return the arguments of fail()"""
         if delay is None:
-            delay = min(self._consumer._max_backoff, self._consumer._backoff * 2 ** min(self.count - 1, 32))
+            delay = backoff_pause(self._consumer._backoff, self._consumer._max_backoff, self.count - 1)
         text = _text(error)
         tell("a job of %r has failed in delivery %d: %s", self._queue, self.count, text)
         return self.id, text, retry, in_seconds(delay) if retry else 0

@@ -5,6 +5,7 @@ import time
 from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
+from .backoff import backoff_pause
 from .calls import within
 from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
 from .times import Time, in_seconds
@@ -149,7 +150,7 @@ class Reading:
 
     def __init__(self, host: Any, seconds: Optional[float]) -> None:
         """@param seconds: for how long; None for ever"""
-        self.host, self._pause = host, 0.0
+        self.host, self._failures = host, 0
         self._end = float("inf") if seconds is None else time.monotonic() + seconds
 
     def left(self) -> float:
@@ -159,8 +160,8 @@ class Reading:
         """Raises the error if there is no use in asking again."""
         if not isinstance(error, (Unavailable, Unknown, Timeout)) or self.host._line.closed or not self.left():
             raise error
-        self._pause = min(LONGEST_PAUSE_S, 2 * self._pause or FIRST_PAUSE_S)
-        return min(self._pause, self.left())
+        self._failures += 1
+        return min(backoff_pause(FIRST_PAUSE_S, LONGEST_PAUSE_S, self._failures - 1), self.left())
 
 
 class Following(Reading):
@@ -187,5 +188,5 @@ class Following(Reading):
         return super().pause_after(error)
 
     def is_news(self, stored: Data) -> bool:
-        seen, self._seen, self._pause = self._seen, stored["number"], 0.0
+        seen, self._seen, self._failures = self._seen, stored["number"], 0
         return bool(seen != self._seen)

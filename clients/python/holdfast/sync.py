@@ -13,6 +13,7 @@ import time
 from collections import deque
 from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
 
+from .backoff import backoff_pause
 from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .keeper import Keeper
 from .lookout import POLL_S, Lookout
@@ -510,10 +511,10 @@ class Connection:
     def _connect(self, deadline: Optional[float] = None) -> None:
         """Tries one address, after a pause if others have failed. @param deadline: of the call that waits for it"""
         if self.attempts >= len(self.settings.addresses):
-            time.sleep(min(LONGEST_PAUSE_S, self.tick, 0.02 * 2 ** (self.attempts - 1)) * random.uniform(0.5, 1))
+            time.sleep(backoff_pause(0.02, min(LONGEST_PAUSE_S, self.tick), self.attempts - 1) * random.uniform(0.5, 1))
         if self.closed and not self.leaving:
             return
-        self.attempts = min(self.attempts + 1, 30)
+        self.attempts += 1
         if not self.lasted and self.session.begun and time.monotonic() - (self.away_since or 0) > LASTS_S:
             self.lasted = True
             tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",

@@ -34,7 +34,7 @@ import traceback
 _MODULES = {}
 
 _MODULES["holdfast_worker"] = 36, r'''
-"""The parts of worker.py. They need Python 3.8 or later, and import nothing else of this package, because
+"""The parts of worker.py. They need Python 3.8 or later, and import only backoff.py of this package, because
 worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
 generate.py."""
 # ruff: noqa: F403
@@ -71,6 +71,7 @@ import threading
 import time
 from multiprocessing import AuthenticationError, managers, pool
 
+from .backoff import backoff_pause
 from .calls import Gone, Taker, raised
 from .forks import handle_here
 from .links import WORKERS, Link
@@ -113,7 +114,7 @@ class Worker:
     def run(self, attached):
         """Attaches, and does so again whenever the host was away. @param attached: called each time"""
         threading.Thread(target=self._end, daemon=True).start()
-        pause = 0
+        pauses = 0
         while True:
             try:
                 with Link(self.host) as link:
@@ -121,7 +122,7 @@ class Worker:
                     self.number = link.ask(WORKERS, "attach", self.id, self.name, *self.offer())
                     self.begin()
                     attached()
-                    pause = 0
+                    pauses = 0
                     while True:
                         for news in link.take(self.id, [], 0, None):
                             self.hear(news)
@@ -129,13 +130,13 @@ class Worker:
                 say("holdfast worker %s ends: the host at %s:%d has another key" % ((self.name,) + self.host.address))
                 os._exit(UNUSABLE)
             except (OSError, EOFError, managers.RemoteError) as error:
-                if pause == 0:
+                if pauses == 0:
                     why = str(error).strip() or "the connection has ended"
                     say("holdfast worker %s is not attached to %s:%d, and tries again: %s"
                         % ((self.name,) + self.host.address + (why,)))
             self.id = None
-            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
-            time.sleep(pause)
+            time.sleep(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
+            pauses += 1
 
     def decline(self, taker: Taker, task: dict, lacks: Lacks) -> None:
         """Gives back a call that has not begun. A host before version 0.3 fails it with the error."""
@@ -190,7 +191,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 193, r'''
+_MODULES["holdfast_worker.calls"] = 194, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -266,7 +267,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.dev"] = 269, r'''
+_MODULES["holdfast_worker.dev"] = 270, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -404,7 +405,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 407, r'''
+_MODULES["holdfast_worker.forks"] = 408, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -458,7 +459,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 461, r'''
+_MODULES["holdfast_worker.functions"] = 462, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -581,7 +582,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 584, r'''
+_MODULES["holdfast_worker.keys"] = 585, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -611,7 +612,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 614, r'''
+_MODULES["holdfast_worker.lending"] = 615, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -682,7 +683,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 685, r'''
+_MODULES["holdfast_worker.links"] = 686, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import pickle
@@ -800,7 +801,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 803, r'''
+_MODULES["holdfast_worker.objects"] = 804, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -1006,7 +1007,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1009, r'''
+_MODULES["holdfast_worker.offers"] = 1010, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1072,7 +1073,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1075, r'''
+_MODULES["holdfast_worker.pickles"] = 1076, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1241,7 +1242,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1244, r'''
+_MODULES["holdfast_worker.pools"] = 1245, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1373,7 +1374,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1376, r'''
+_MODULES["holdfast_worker.stops"] = 1377, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1412,7 +1413,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1415, r'''
+_MODULES["holdfast_worker.supervisor"] = 1416, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import os
@@ -1512,7 +1513,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1515, r'''
+_MODULES["holdfast_worker.tasks"] = 1516, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1687,6 +1688,19 @@ class Preparation:
                 self.codes.clear()
             self.codes[key] = things, self.dumps(things)  # while they are kept, nothing else gets their ids
         return self.codes[key][1]
+'''
+
+_MODULES["holdfast_worker.backoff"] = 1693, r'''
+"""Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
+import math
+
+
+def backoff_pause(first: float, longest: float, earlier: int) -> float:
+    """The pause between two attempts: `first`, doubled for each earlier pause, and at most `longest`."""
+    try:
+        return min(longest, math.ldexp(first, earlier))
+    except OverflowError:
+        return longest
 '''
 
 

@@ -53,9 +53,10 @@ class ImportsTest(unittest.TestCase):
         self.assertLess(order.index("holdfast.workers"), order.index("holdfast.actors.worker"))
         self.assertLess(order.index("holdfast.actors.worker"), order.index("holdfast.worker"))
 
-    def test_workers_need_nothing_else_of_the_package(self) -> None:
+    def test_workers_need_only_what_their_file_carries(self) -> None:
         needed = {name for module in FILES if module.startswith("holdfast.workers") for name in imported_by(module)}
-        self.assertEqual({"workers"}, {name.split(".")[1] for name in needed})
+        self.assertEqual({"workers", "backoff"}, {name.split(".")[1] for name in needed})
+        self.assertEqual([], list(imported_by("holdfast.backoff")))
 
     def test_released_names_stay(self) -> None:
         for module, name in RELEASED.items():

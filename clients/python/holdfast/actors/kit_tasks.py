@@ -9,6 +9,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Callable, Coroutine, Dict, List, Optional, Tuple
 from urllib.parse import unquote
 
+from ..backoff import backoff_pause
 from ..errors import Unavailable, Unknown
 from . import split
 from .calls import Mismatch
@@ -105,7 +106,7 @@ class KitTasks:
         except Exception as error:
             letter.error, letter.times = error, letter.times + 1
             if letter.times < terms["attempts"] and not is_final(error):
-                full_ms = min(terms["longest_pause_ms"], terms["first_pause_ms"] << min(letter.times - 1, 40))
+                full_ms = int(backoff_pause(terms["first_pause_ms"], terms["longest_pause_ms"], letter.times - 1))
                 jitter = random.Random("%s %d" % (letter.planned("id"), letter.times))
                 self.open[letter] = now_ms + full_ms - jitter.randint(0, full_ms // 4)
                 return []

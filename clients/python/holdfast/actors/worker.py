@@ -12,6 +12,7 @@ from multiprocessing.managers import RemoteError
 from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
 
 from ..actor_names import defined, defined_tasks
+from ..backoff import backoff_pause
 from ..errors import Denied, NoSuchObject, Unavailable
 from ..outages import tell
 from ..processes import forget, stop_at_exit
@@ -126,8 +127,8 @@ class ActorWorker:
 
     def _attend(self, attached: "Future[None]") -> None:
         """Attaches, and does so again whenever the host was away."""
-        pause = 0.0
-        while not self._closed.wait(pause):
+        pauses = 0
+        while not self._closed.is_set():
             stay = self._stay = _Stay()
             try:
                 with self._link() as link:
@@ -138,7 +139,7 @@ class ActorWorker:
                     self._count(stay, 0)
                     if not attached.done():
                         attached.set_result(None)
-                    pause = 0
+                    pauses = 0
                     if self.tasks:
                         self._runner.serve(link, stay.id)
                     while True:
@@ -147,11 +148,12 @@ class ActorWorker:
                 if not attached.done() and isinstance(error, REFUSALS):
                     return attached.set_exception(error)
                 self._trouble = str(error).strip() or "the connection has ended"
-                if not pause and not self._closed.is_set() and threading.main_thread().is_alive():
+                if not pauses and not self._closed.is_set() and threading.main_thread().is_alive():
                     tell("the actors of the worker %s are not attached, and try again: %s", self._name, self._trouble)
             finally:
                 stay.over.set()
-            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
+            self._closed.wait(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
+            pauses += 1
 
     def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
         """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:

@@ -1,4 +1,4 @@
-"""The parts of worker.py. They need Python 3.8 or later, and import nothing else of this package, because
+"""The parts of worker.py. They need Python 3.8 or later, and import only backoff.py of this package, because
 worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
 generate.py."""
 # ruff: noqa: F403

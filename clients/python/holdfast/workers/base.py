@@ -9,6 +9,7 @@ import threading
 import time
 from multiprocessing import AuthenticationError, managers, pool
 
+from ..backoff import backoff_pause
 from .calls import Gone, Taker, raised
 from .forks import handle_here
 from .links import WORKERS, Link
@@ -51,7 +52,7 @@ class Worker:
     def run(self, attached):
         """Attaches, and does so again whenever the host was away. @param attached: called each time"""
         threading.Thread(target=self._end, daemon=True).start()
-        pause = 0
+        pauses = 0
         while True:
             try:
                 with Link(self.host) as link:
@@ -59,7 +60,7 @@ class Worker:
                     self.number = link.ask(WORKERS, "attach", self.id, self.name, *self.offer())
                     self.begin()
                     attached()
-                    pause = 0
+                    pauses = 0
                     while True:
                         for news in link.take(self.id, [], 0, None):
                             self.hear(news)
@@ -67,13 +68,13 @@ class Worker:
                 say("holdfast worker %s ends: the host at %s:%d has another key" % ((self.name,) + self.host.address))
                 os._exit(UNUSABLE)
             except (OSError, EOFError, managers.RemoteError) as error:
-                if pause == 0:
+                if pauses == 0:
                     why = str(error).strip() or "the connection has ended"
                     say("holdfast worker %s is not attached to %s:%d, and tries again: %s"
                         % ((self.name,) + self.host.address + (why,)))
             self.id = None
-            pause = min(LONGEST_PAUSE_S, pause * 2 or 0.1)
-            time.sleep(pause)
+            time.sleep(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
+            pauses += 1
 
     def decline(self, taker: Taker, task: dict, lacks: Lacks) -> None:
         """Gives back a call that has not begun. A host before version 0.3 fails it with the error."""

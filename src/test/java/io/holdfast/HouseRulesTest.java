@@ -156,6 +156,20 @@ class HouseRulesTest {
         .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ObjectDeployment", "ObjectVerticle");
   }
 
+  /** Finds a pause that is assigned a multiple of itself, or that is shifted, scaled or raised by a count. */
+  @Test
+  void pausesGrowOnlyByTheBackoffOfTheirLanguage() throws IOException {
+    String time = "\\b(\\w*(?:(?i:pause|delay|retry|backoff|wait|sleep)\\w*|[MN]s|_[MN]?S|_m?s))\\b";
+    Predicate<String> multiplies = Pattern.compile("\\*|<<|\\+=|Math\\.|ldexp").asPredicate(); // a quick first look
+    Predicate<String> grows = Pattern.compile(time + "(?:\\W{0,2} (?:\\*=|<<)| \\+= \\1\\b"
+        + "| = .*(?:\\d[\\w.]* \\* [\\w.#]*\\1\\b|\\b\\1 \\* \\d(?![\\d_]))"
+        + "|.*(?:\\* \\(?(?:[\\d.]+ \\*\\*|1L? <<) [a-zA-Z(]|\\b(?:pow|scalb|ldexp)\\())").asPredicate();
+    assertThat(linesThat(multiplies.and(grows))).as("use Backoff, backoff.py or backoff.js")
+        .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
+        .filteredOn(place -> !place.contains("/actor/"))
+        .allMatch(place -> place.matches(".*/[bB]ackoff\\.\\w+:\\d+"));
+  }
+
   /** The log forces its segments itself. A checkpoint is only a cache, and has checksums. */
   @Test
   void filesGetTheirNamesFromDurableFiles() throws IOException {

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.system.Backoff;
 import java.time.Duration;
 
 /** The options of a consumer loop, which copies them when it starts. No time may be longer than 24 days. */
@@ -19,7 +20,7 @@ public final class ConsumeOptions {
   record Fixed(long leaseMs, long timeLimitMs, long backoffMs, long maxBackoffMs, long idleMs, long shutdownMs,
       int concurrency) {
     long delayMs(int count) {
-      return Math.min(maxBackoffMs, backoffMs << Math.min(count - 1, 32));
+      return new Backoff(backoffMs, maxBackoffMs).pauseMs(count - 1);
     }
   }
 

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
+import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -30,8 +31,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   static final int PAGE = 1_000;
   /** About ten seconds of pauses. The host itself waits for a leader. */
   private static final int RETRIES = 10;
-  private static final long FIRST_RETRY_MS = 50;
-  private static final long LONGEST_RETRY_MS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
 
   /** The calls of the host that give the items. Used on the context. */
   interface PageSource<T> {
@@ -200,7 +200,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
       return;
     }
     isBusy = true;
-    context.setTimer(Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS << Math.min(failures++, Byte.SIZE)), again -> {
+    context.setTimer(BACKOFF.pauseMs(failures++), again -> {
       isBusy = false;
       tell();
     });

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.system.Backoff;
 import java.util.random.RandomGenerator;
 
 /**
@@ -14,22 +15,20 @@ final class Retries {
   private static final int ATTEMPTS_IN_A_LEASE = 8;
 
   private final RandomGenerator random;
-  private long nextMs = FIRST_MS;
+  private long pauses;
 
   Retries(RandomGenerator random) {
     this.random = random;
   }
 
   void succeeded() {
-    nextMs = FIRST_MS;
+    pauses = 0;
   }
 
   /** @param leaseMs of the session to resume; {@link #NO_LEASE} for none @return how long to wait */
   long failed(long leaseMs) {
     long longest = leaseMs == NO_LEASE ? LONGEST_MS
         : Math.max(FIRST_MS, Math.min(LONGEST_MS, leaseMs / ATTEMPTS_IN_A_LEASE));
-    long about = Math.min(nextMs, longest);
-    nextMs = Math.min(LONGEST_MS, 2 * nextMs);
-    return about / 2 + random.nextLong(about);
+    return new Backoff(FIRST_MS, longest).jitteredMs(pauses++, random);
   }
 }

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
+import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -51,8 +52,7 @@ public final class Watch implements ReadStream<WatchEvent> {
   private static final int MOST_AT_A_TIME = 1_024;
   /** How long the host waits for a change before it answers without one, so that a dead connection is noticed. */
   private static final long WAIT_MS = 20_000;
-  private static final long FIRST_RETRY_MS = 50;
-  private static final long LONGEST_RETRY_MS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
 
   private static final StringValue NUMBER = new StringValue("number");
   private static final StringValue FACT = new StringValue("fact");
@@ -80,7 +80,7 @@ public final class Watch implements ReadStream<WatchEvent> {
   private boolean finding;
   private boolean telling;
   private boolean waitsToRetry;
-  private long retryMs = FIRST_RETRY_MS;
+  private long failures;
   private boolean ended;
 
   Watch(CallMaker calls, Set<Watch> open, ContextInternal context, Reference object, long from) {
@@ -233,7 +233,7 @@ public final class Watch implements ReadStream<WatchEvent> {
   }
 
   private void answered(Object answer) {
-    retryMs = FIRST_RETRY_MS;
+    failures = 0;
     try {
       read((DictValue) answer);
     } catch (ClassCastException | NullPointerException e) {
@@ -302,9 +302,7 @@ public final class Watch implements ReadStream<WatchEvent> {
       return;
     }
     waitsToRetry = true;
-    long delay = retryMs;
-    retryMs = Math.min(LONGEST_RETRY_MS, 2 * retryMs);
-    context.setTimer(delay, again -> {
+    context.setTimer(BACKOFF.pauseMs(failures++), again -> {
       waitsToRetry = false;
       tell();
     });

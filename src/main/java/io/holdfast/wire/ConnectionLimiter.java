@@ -1,6 +1,7 @@
 package io.holdfast.wire;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.system.Backoff;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -17,8 +18,7 @@ public final class ConnectionLimiter {
   private static final int MOST_PEERS = 10_000;
   private static final long LOG_WINDOW_MS = 60_000;
   private static final int LINES_PER_WINDOW = 5;
-  private static final long FIRST_DELAY_MS = 50;
-  private static final long LONGEST_DELAY_MS = 5_000;
+  private static final Backoff AFTER_WRONG_KEY = new Backoff(50, 5_000);
   private static final long FORGIVEN_AFTER_MS = 600_000;
 
   private final Logger log;
@@ -38,7 +38,7 @@ public final class ConnectionLimiter {
     private long windowBegan = Long.MIN_VALUE;
     private int lines;
     private int unlogged;
-    private int wrongKeys;
+    private long wrongKeys;
     private long lastWrongKey;
   }
 
@@ -124,8 +124,7 @@ public final class ConnectionLimiter {
       known.wrongKeys = 0;
     }
     known.lastWrongKey = now;
-    known.wrongKeys = Math.min(known.wrongKeys + 1, 16);
-    return Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS << known.wrongKeys - 1);
+    return AFTER_WRONG_KEY.pauseMs(known.wrongKeys++);
   }
 
   /** Counts and logs a refused frame. */

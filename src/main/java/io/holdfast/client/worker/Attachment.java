@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Wait;
+import io.holdfast.system.Backoff;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.types.pool.TaskAnswer;
 import io.holdfast.types.pool.WorkerTask;
@@ -37,8 +38,7 @@ import org.slf4j.LoggerFactory;
 final class Attachment {
   private static final Logger log = LoggerFactory.getLogger(Attachment.class);
   private static final int ID_BYTES = 16;
-  private static final long SHORTEST_PAUSE_MS = 50;
-  private static final long LONGEST_PAUSE_MS = 5_000;
+  private static final Backoff BACKOFF = new Backoff(100, 5_000);
 
   private final SharedObjects client;
   private final String name;
@@ -51,7 +51,7 @@ final class Attachment {
   private Stay stay; // null while it is not attached
   private int waiting; // requests that wait for calls
   private int running; // calls, until their answers were received
-  private long pauseMs = SHORTEST_PAUSE_MS;
+  private long pauses;
 
   /** The time from one attach to the next. @param idle the same pool, whose waiting calls end with {@link #finish} */
   private record Stay(String id, SharedPool<Value> pool, SharedPool<Value> idle) {
@@ -98,7 +98,7 @@ final class Attachment {
   private void begin(Stay next) {
     stay = next;
     waiting = 0;
-    pauseMs = SHORTEST_PAUSE_MS;
+    pauses = 0;
     listen(next);
     take(next, List.of());
   }
@@ -115,8 +115,7 @@ final class Attachment {
   }
 
   private void later(Runnable task) {
-    pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs);
-    desk.schedule(task, pauseMs, TimeUnit.MILLISECONDS);
+    desk.schedule(task, BACKOFF.pauseMs(pauses++), TimeUnit.MILLISECONDS);
   }
 
   // ---------------------------------------------------------------- taking calls
@@ -145,7 +144,7 @@ final class Attachment {
 
   private void taken(Stay now, List<TaskAnswer<Value>> done, AsyncResult<List<WorkerTask<Value>>> taken) {
     if (taken.succeeded()) {
-      pauseMs = SHORTEST_PAUSE_MS;
+      pauses = 0;
       running -= done.size();
       taken.result().forEach(task -> run(now, task));
       if (waiting == 0 && running < offer.most()) {

@@ -6,6 +6,7 @@ import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.system.Backoff;
 import io.holdfast.system.DurableFiles;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -44,8 +45,7 @@ public final class Scrubber {
   private static final long LEAST_REST_MS = 60_000;
   /** The first pass comes so many times sooner, because a start from a checkpoint has not read the snapshot. */
   private static final int FIRST_SOONER = 6;
-  private static final long FIRST_RETRY_NS = SECOND_NS / 4;
-  private static final long LONGEST_RETRY_NS = 60 * SECOND_NS;
+  private static final Backoff BACKOFF = new Backoff(250, 60_000);
   private static final long SECOND_LOOK_NS = SECOND_NS / 10;
   /** A stop has a few seconds in all, so it looks for new damage only in a journal of at most this size. */
   private static final long CHECKED_AT_STOP_BYTES = 256 << 20;
@@ -81,7 +81,7 @@ public final class Scrubber {
   private volatile boolean isChecking;
   private volatile long nextPassNs = System.nanoTime() + leastRestNs / FIRST_SOONER;
   private volatile long nextRetryNs = System.nanoTime();
-  private long retryNs = FIRST_RETRY_NS; // belongs to the checks
+  private long failedRepairs; // belongs to the checks
 
   public Scrubber(JournalDisk disk, Replica replica, Repairs repairs) throws IOException {
     this.disk = disk;
@@ -176,7 +176,8 @@ public final class Scrubber {
       log.warn("the files in {} could not be checked or repaired ({}); the host tries again",
           disk.options().getDirectory(), e.toString());
     } finally {
-      retryNs = needsRepair() ? Math.min(LONGEST_RETRY_NS, 2 * retryNs) : FIRST_RETRY_NS;
+      failedRepairs = needsRepair() ? failedRepairs + 1 : 0;
+      long retryNs = TimeUnit.MILLISECONDS.toNanos(BACKOFF.pauseMs(failedRepairs));
       nextRetryNs = System.nanoTime() + retryNs + 2 * (System.nanoTime() - beganNs);
       isChecking = false;
     }
