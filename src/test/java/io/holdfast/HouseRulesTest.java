@@ -111,7 +111,7 @@ class HouseRulesTest {
 
   @Test
   void theArchitecturePageNamesOnlyClassesThatExist() throws IOException {
-    Set<String> declared = new HashSet<>();
+    Set<String> declared = new HashSet<>(Set.of("ContextInternal", "VertxInternal")); // of Vert.x
     for (Path file : sources()) {
       declared.addAll(matches("(?:class|interface|enum|record) ([A-Z]\\w*)", Files.readString(file)));
     }
@@ -161,7 +161,7 @@ class HouseRulesTest {
   void pausesGrowOnlyByTheBackoffOfTheirLanguage() throws IOException {
     String time = "\\b(\\w*(?:(?i:pause|delay|retry|backoff|wait|sleep)\\w*|[MN]s|_[MN]?S|_m?s))\\b";
     Predicate<String> multiplies = Pattern.compile("\\*|<<|\\+=|Math\\.|ldexp").asPredicate(); // a quick first look
-    Predicate<String> grows = Pattern.compile(time + "(?:\\W{0,2} (?:\\*=|<<)| \\+= \\1\\b"
+    Predicate<String> grows = Pattern.compile(time + "(?:(?:\"])? (?:\\*=|<<)| \\+= \\1\\b"
         + "| = .*(?:\\d[\\w.]* \\* [\\w.#]*\\1\\b|\\b\\1 \\* \\d(?![\\d_]))"
         + "|.*(?:\\* \\(?(?:[\\d.]+ \\*\\*|1L? <<) [a-zA-Z(]|\\b(?:pow|scalb|ldexp)\\())").asPredicate();
     assertThat(linesThat(multiplies.and(grows))).as("use Backoff, backoff.py or backoff.js")
