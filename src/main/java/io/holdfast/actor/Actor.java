@@ -60,9 +60,9 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * The Vert.x instance of the host, as in a verticle; the constructor may use it. For blocking code, return the {@code
    * Future} of {@code vertx.executeBlocking(code, false)}. {@link ActorKit} says what it is in a test.
    */
-  protected Vertx vertx = ActorClass.vertxForConstructor(); // a field: a subclass may hide it, whatever it declares
+  protected Vertx vertx = ActorAccess.FOR_CONSTRUCTOR.get(); // a field: a subclass may hide it, whatever it declares
   // Add no protected or public member: in a nested subclass, it would hide the members of the classes around it.
-  private ActorObject object; // null until the host has made the instance
+  private ActorScope object; // null until the host has made the instance
   private Map<String, EntryForm> entryForms = Map.of();
 
   /** For subclasses. Of the other methods of this class, a constructor can use only {@link #entries}. */
@@ -97,12 +97,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** The key of this actor: {@code 42} for {@code cart/42}. */
   protected final String key() {
-    return object().key();
+    return object().home().key();
   }
 
   /** The time on the host's clock, which reminders use too. In {@link ActorKit} it is the test's. */
   protected final Instant now() {
-    return Instant.ofEpochMilli(object().wallClockMs());
+    return Instant.ofEpochMilli(object().home().clock().wallMs());
   }
 
   // ---------------------------------------------------------------- state
@@ -110,12 +110,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
   /** The state, with the changes that the running operation has made so far. */
   @SuppressWarnings("unchecked") // it is of the record that the class declares
   protected final S state() {
-    return (S) object().effectsToRead(this).state();
+    return (S) object().operationOf(this).state();
   }
 
   /** Replaces the state. It is stored when the operation has succeeded. */
   protected final void setState(S state) {
-    effects().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
+    changing().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
   }
 
   /**
@@ -123,7 +123,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * not run. The next call finds the initial state.
    */
   protected final void delete() {
-    effects().delete();
+    changing().delete(this::initial);
   }
 
   /**
@@ -154,10 +154,10 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param message calls an operation of the proxy that it is given; nobody gets the result
    */
   protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
-    Effects effects = effects();
-    String target = object().nameOf(type, key);
-    effects.recording().once(() -> Recorder.calls(type, target, object().strictness(), message))
-        .forEach(call -> effects.send(call, true));
+    OperationScope now = changing();
+    String target = now.nameOf(type, key);
+    now.recording.once(() -> Recorder.calls(type, target, object().strictness(), message))
+        .forEach(call -> now.effects.send(call, true));
   }
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
@@ -177,16 +177,16 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Function<? super T, Future<R>> call,
       Void... none) {
-    Effects effects = effects();
-    String target = object().nameOf(type, key);
+    OperationScope now = changing();
+    String target = now.nameOf(type, key);
     Object[] returned = new Object[1];
-    Recorder.Recorded made = effects.recording().once(() -> Recorder.one(Recorder.model(type), "a request",
+    Recorder.Recorded made = now.recording.once(() -> Recorder.one(Recorder.model(type), "a request",
         proxy -> returned[0] = call.apply(type.cast(proxy))));
     if (returned[0] != made.returned()) {
       throw new HoldfastException.BadArguments("the function of a request to '" + target + "' must return the Future "
           + "of its call as it is; use the result in the operation that you give to then()");
     }
-    return planned(effects.send(made.to(target, Strictness.ALWAYS), true),
+    return planned(now.effects.send(made.to(target, Strictness.ALWAYS), true),
         OperationModel.resultType(made.operation().method()));
   }
 
@@ -211,11 +211,11 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param call calls one method of the proxy that it is given. Only the arguments are kept
    */
   protected final <T> PlannedTask task(Class<T> type, Consumer<? super T> call, Void... none) {
-    Effects effects = effects();
-    Recorder.Recorded made = effects.recording().once(() -> Recorder.one(Recorder.modelOfTasks(type), "a task",
+    OperationScope now = changing();
+    Recorder.Recorded made = now.recording.once(() -> Recorder.one(Recorder.modelOfTasks(type), "a task",
         proxy -> call.accept(type.cast(proxy))));
-    return new PlannedTask(planned(effects.task(made.to(made.type().name(), Strictness.ALWAYS), TaskTerms.DEFAULT),
-        OperationModel.resultType(made.operation().method())), effects);
+    return new PlannedTask(planned(now.effects.task(made.to(made.type().name(), Strictness.ALWAYS), TaskTerms.DEFAULT),
+        OperationModel.resultType(made.operation().method())), now.effects);
   }
 
   /**
@@ -223,11 +223,14 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * continuation runs. An attempt that runs is interrupted, but may still take effect.
    */
   protected final void cancelTask(String name, Void... none) {
-    object().cancelTask(this, name);
+    effects().cancelTask(name);
+    if (object().home().data().outcomes().named(name) == null) {
+      object().requireCancelIsMeant();
+    }
   }
 
   private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {
-    return new PlannedRequest<>(outgoing, object().model(), result, this::effects);
+    return new PlannedRequest<>(outgoing, object().home().actorClass().type().model(), result, this::changing);
   }
 
   /**
@@ -237,14 +240,14 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param question calls an operation of the proxy that it is given, and returns its {@code Future}
    */
   protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
-    String target = object().nameOf(type, key);
+    String target = object().operationOf(this).nameOf(type, key);
     return question.apply(type.cast(TypedProxies.of(Recorder.model(type), object().strictness(),
-        (operation, arguments) -> object().ask(this, target, operation.name(), arguments))));
+        (operation, arguments) -> changing().ask(target, operation.name(), arguments))));
   }
 
   /** Asks any object by its name, as {@link #ask(Class, String, Function)} does. */
   protected final Future<Value> ask(ObjectCall question) {
-    return object().ask(this, question.object(), question.op(), Arguments.of(question.args()));
+    return changing().ask(question.object(), question.op(), Arguments.of(question.args()));
   }
 
   // ---------------------------------------------------------------- reminders
@@ -262,7 +265,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** As {@link #remind(String, Duration, Consumer)}, at a time. */
   protected final <T> void remind(String name, Instant time, Consumer<T> call) {
-    effects().remind(name, time.toEpochMilli(), 0, ownCall(call));
+    effects().remind(name, time.toEpochMilli(), 0, changing().ownCall(call));
   }
 
   /**
@@ -272,16 +275,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param period 100 ms or more
    */
   protected final <T> void remindEvery(String name, Duration period, Consumer<T> call) {
-    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), ownCall(call));
-  }
-
-  private ObjectCall ownCall(Consumer<?> call) {
-    return effects().recording().once(() -> object().ownCall(call));
+    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), changing().ownCall(call));
   }
 
   /** When the reminder of this name comes next; empty if there is none. */
   protected final Optional<Instant> reminder(String name) {
-    return Optional.ofNullable(object().effectsToRead(this).reminder(name))
+    return Optional.ofNullable(object().operationOf(this).effects.reminder(name))
         .map(set -> Instant.ofEpochMilli(set.atMs()));
   }
 
@@ -292,12 +291,19 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   // ---------------------------------------------------------------- the host
 
+  /** For code that is about to change, send or ask something. */
+  private OperationScope changing() {
+    OperationScope now = object().operationOf(this);
+    now.recording.noteEffect();
+    return now;
+  }
+
   private Effects effects() {
-    return object().effects(this);
+    return changing().effects;
   }
 
   final EntryEffects entryEffects() {
-    return object().entries(this);
+    return changing().entries();
   }
 
   final Map<String, EntryForm> declaredEntries() {
@@ -311,7 +317,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
     }
   }
 
-  private ActorObject object() {
+  private ActorScope object() {
     if (object == null) {
       throw new IllegalStateException(getClass().getName() + " is not an actor of a host yet. Do this in an operation, "
           + "not in the constructor; in a test, make the actor with ActorKit.of");
@@ -328,7 +334,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
     }
   }
 
-  final void belongTo(ActorObject owner) {
+  final void belongTo(ActorScope owner) {
     if (object != null) {
       throw new IllegalStateException("the factory of " + getClass().getName() + " has returned the same instance "
           + "twice; make a new one each time");

@@ -4,6 +4,8 @@ import io.holdfast.actor.ActorData.Summary;
 import io.holdfast.actor.ActorTotals.Share;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.object.Loop;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 
@@ -12,11 +14,8 @@ import java.util.Map;
  * timer or session of its own. One that is only on disk has no cell. Only its {@link ActorShard} changes it, unless a
  * method says otherwise.
  */
-final class ActorCell {
-  final String name;
-  final long incarnation;
+final class ActorCell extends OutboxOwner {
   final ActorShard shard;
-  final ActorCounts counts;
   /** Null while it is loaded, and if the journal does not have it. */
   volatile Captured idle;
   /** Null unless it is. */
@@ -32,20 +31,14 @@ final class ActorCell {
   boolean onDisk;
   /** Its bytes in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
-  /** How many of its messages the relay has, which refer to this cell. Written under the relay's lock. */
-  volatile int messages;
-  /** Of the results of its tasks that it has not stored yet. Written under this lock. */
-  volatile long resultBytes;
   private volatile Summary summary;
   private List<Share> shares; // guarded by this; those that count it; null until it is in its table
 
   /** @param summary as the totals of the table have it */
   ActorCell(String name, long incarnation, ActorShard shard, Summary summary) {
-    this.name = name;
-    this.incarnation = incarnation;
+    super(name, incarnation, shard.table().totals().of(name));
     this.shard = shard;
     this.summary = summary;
-    counts = shard.table().totals().of(name);
   }
 
   /** Callable from any thread. */
@@ -58,9 +51,26 @@ final class ActorCell {
     return summary.bytes() > 0;
   }
 
-  /** Callable from any thread. */
-  synchronized void countResult(int moreBytes) {
-    resultBytes += moreBytes;
+  @Override
+  protected Loop loop() {
+    return shard.loop();
+  }
+
+  @Override
+  protected Future<Integer> store(List<Delivery> deliveries) {
+    if (isRemoved) {
+      return Future.succeededFuture(0);
+    }
+    LoadedActor actor = shard.load(this);
+    int[] stored = {0};
+    return actor.runtime.inKeptTurn(() -> {
+      for (Delivery delivery : deliveries) {
+        if (!new Settlement(actor, null, actor.data().traces().of(delivery.message())).store(delivery)) {
+          break;
+        }
+        stored[0]++;
+      }
+    }).map(durable -> stored[0]);
   }
 
   /** The record of its creation. */

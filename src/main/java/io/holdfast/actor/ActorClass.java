@@ -1,230 +1,50 @@
 package io.holdfast.actor;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.holdfast.error.HoldfastException;
-import io.holdfast.model.ActorNames;
-import io.holdfast.model.ChangesTo;
-import io.holdfast.model.Internal;
-import io.holdfast.model.Names;
-import io.holdfast.model.ObjectCall;
-import io.holdfast.model.OnWorker;
-import io.holdfast.model.OperationModel;
-import io.holdfast.model.StateModel;
-import io.holdfast.model.StateOutline;
-import io.holdfast.model.Strictness;
-import io.holdfast.model.TypeModel;
+import io.holdfast.model.ClassRevision;
 import io.holdfast.model.Warnings;
-import io.holdfast.object.Failures;
-import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorRules;
-import io.holdfast.types.pool.HostedClass;
-import io.vertx.core.Vertx;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
-/** A user's class of actors: its operations, the form of its state, and how to make an instance. Thread-safe. */
-final class ActorClass {
-  private static final ClassValue<Boolean> OVERRIDES_REFUSED = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return type != Actor.class && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
-          .anyMatch(method -> method.getName().equals("refused")
-              && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class))));
-    }
-  };
+/**
+ * A user's class of actors, as the host sees it. With {@link ActorCode} and {@link TaskCode}, this is all that the host
+ * knows of users' code, wherever that runs. Thread-safe.
+ */
+@ApiStatus.Internal
+public interface ActorClass {
+  /** Its operations. */
+  ObjectType type();
 
-  private static final ThreadLocal<Vertx> FOR_CONSTRUCTOR = new ThreadLocal<>();
+  ActorRules rules();
 
-  private final ObjectType type;
-  private volatile boolean madeHandler; // a factory may make a subclass
-  private final StateModel state; // this and the next three: null if the code is in workers
-  private final Supplier<? extends Actor<?>> factory;
-  private final ActorDeployment deployment;
-  private final HiddenMembers hidden;
-  private final ActorRules rules;
-  private final Warnings warnings = new Warnings();
+  Warnings warnings();
 
-  /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
-  ActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory, ActorDeployment deployment) {
-    this.factory = factory;
-    this.deployment = deployment;
-    Class<?> declaration = TypeModel.declarationOf(implementation);
-    if (declaration == null) {
-      throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
-          + "declare its operations in one");
-    } else if (implementation.isAnnotationPresent(OnWorker.class)) {
-      throw new IllegalArgumentException(implementation.getName() + " is marked @OnWorker, but actors run on event "
-          + "loops; return the Future of vertx.executeBlocking from the operations that block");
-    }
-    TypeModel model = Recorder.model(declaration);
-    if (!ActorNames.TYPE.matcher(model.name()).matches()) {
-      throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
-          + "use up to 100 lower-case letters, digits and underscores, a letter first");
-    }
-    requireMarksInInterface(implementation, model);
-    type = ActorObject.STORED.withModel(model);
-    state = StateModel.ofActor(implementation, recordOf(implementation),
-        Strictness.of(implementation, declaration, warnings));
-    hidden = new HiddenMembers(implementation);
-    TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
-    if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
-      throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
-          + "raise it, or remove it for no limit");
-    }
-    rules = new ActorRules(OVERRIDES_REFUSED.get(implementation),
-        Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
-        Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
-            .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
-        Optional.of(StateOutline.of(state.version(), recordOf(implementation))));
-  }
+  /** Returns the code for one actor, which lasts while that is loaded. */
+  ActorCode codeFor(ActorSite actor);
 
-  /** A class whose code is in workers. @throws HoldfastException if it breaks a rule */
-  ActorClass(String name, HostedClass described, ActorRules rules) {
-    this.rules = rules;
-    described.requireFitForActors(name);
-    List<String> internal = rules.internal().orElse(List.of());
-    HostedClass.requireFitAsInternal(name, internal);
-    List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
-        OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
-    type = ActorObject.STORED.withModel(new TypeModel(name, described.doc(), AnyActor.class, operations,
-        Stream.concat(internal.stream().map(method -> OperationModel.passedOnInternally(name, method)),
-            Stream.of(OperationModel.passedOn(name, WorkerTurn.REFUSED, "", false))).toArray(OperationModel[]::new)));
-    state = null;
-    factory = null;
-    deployment = null;
-    hidden = null;
-  }
-
-  /** Clients could call an operation that has the mark only in the class. */
-  private static void requireMarksInInterface(Class<?> implementation, TypeModel model) {
-    for (Method method : implementation.getMethods()) {
-      OperationModel operation = model.find(Names.snakeCase(method.getName()));
-      if (method.isAnnotationPresent(Internal.class) && operation != null && !operation.isInternal()) {
-        throw new IllegalArgumentException(implementation.getName() + "." + method.getName() + " is marked @Internal "
-            + "in the class, where that has no effect; mark it in " + model.declaration().getName());
-      }
-    }
-  }
-
-  /** Where its code runs on that loop; null in a test kit, and if the code is in workers. */
-  ActorDeployment.OnLoop on(Loop loop) {
-    return deployment == null ? null : deployment.on(loop);
-  }
-
-  boolean isInWorkers() {
-    return factory == null;
-  }
-
-  private static Class<?> recordOf(Class<?> implementation) {
-    JavaType[] declared = TypeFactory.defaultInstance().constructType(implementation).findTypeParameters(Actor.class);
-    if (declared.length == 0 || !declared[0].getRawClass().isRecord() || declared[0].hasGenericTypes()) {
-      throw new IllegalArgumentException(implementation.getName() + " must extend Actor<State>, where State is a "
-          + "record class without type parameters");
-    }
-    return declared[0].getRawClass();
-  }
-
-  /** @throws IllegalArgumentException if the class has no constructor without parameters */
-  static Supplier<Actor<?>> constructorOf(Class<? extends Actor<?>> type) {
-    if (Modifier.isAbstract(type.getModifiers())) {
-      throw new IllegalArgumentException(type.getName() + " is abstract; give a class that can be instantiated");
-    }
-    Constructor<? extends Actor<?>> constructor;
-    try {
-      constructor = type.getDeclaredConstructor();
-    } catch (NoSuchMethodException e) {
-      throw new IllegalArgumentException(type.getName() + " has no constructor without parameters; add one, or give a "
-          + "factory: Actors.of(" + type.getSimpleName() + ".class, () -> new " + type.getSimpleName() + "(…))", e);
-    }
-    constructor.setAccessible(true);
-    return () -> {
-      try {
-        return constructor.newInstance();
-      } catch (ReflectiveOperationException e) {
-        throw Failures.of(e.getCause() == null ? e : e.getCause());
-      }
-    };
-  }
-
-  String name() {
-    return type.name();
-  }
-
-  ObjectType type() {
-    return type;
-  }
-
-  StateModel state() {
-    return state;
-  }
-
-  HiddenMembers hidden() {
-    return hidden;
-  }
-
-  Warnings warnings() {
-    return warnings;
+  default String name() {
+    return type().name();
   }
 
   /** Whether it has a {@code refused} of its own. */
-  boolean handlesRefusals() {
-    return rules.handlesRefusals() || madeHandler;
+  default boolean handlesRefusals() {
+    return rules().handlesRefusals();
   }
 
-  /** Null if its workers do not tell it, and so cannot check a mended state. */
-  StateOutline outline() {
-    return rules.state().orElse(null);
+  /** Why it cannot take a state of this version. Empty if it can, or if only an operation can find that out. */
+  default Optional<String> refusalOfVersion(long version) {
+    return Optional.empty();
   }
 
-  /** The queue that gets the changes of its states; null for none. */
-  String changesTo() {
-    return rules.changesTo().orElse(null);
+  /** What the hosts of a cluster compare. Empty if all hosts reach the same code. */
+  default Optional<ClassRevision> revision() {
+    return Optional.empty();
   }
 
-  /** Empty for no limit. */
-  Optional<Long> timeLimitMs() {
-    return rules.timeLimitMs();
-  }
-
-  /** The functions that its workers run as tasks, and how many of each at once. */
-  Map<String, Integer> tasksOfWorkers() {
-    return rules.tasks().orElse(Map.of());
-  }
-
-  /** Null unless this thread runs a factory. */
-  static Vertx vertxForConstructor() {
-    return FOR_CONSTRUCTOR.get();
-  }
-
-  /** Throws what the factory throws. */
-  Actor<?> newInstance() {
-    hidden.warnings().forEach(warnings::add); // not earlier, because a class is also read only to be checked
-    Actor<?> made;
-    FOR_CONSTRUCTOR.set(deployment.vertx());
-    try {
-      made = Objects.requireNonNull(factory.get(), () -> "the factory of " + this + " has returned null");
-    } finally {
-      FOR_CONSTRUCTOR.remove();
-    }
-    made.vertx = deployment.vertx(); // the factory may have made it earlier
-    if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
-      madeHandler = true;
-    }
-    return made;
-  }
-
-  @Override
-  public String toString() {
-    return isInWorkers() ? "the class of " + name() : state.type().getName();
+  /** The code of the tasks that come and go with this class. */
+  default List<TaskCode> tasks() {
+    return List.of();
   }
 }

@@ -2,10 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ClassRevision;
-import io.holdfast.model.JavaValues;
 import io.holdfast.model.TypeModel;
-import io.holdfast.types.pool.ActorRules;
-import io.holdfast.types.pool.HostedClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -19,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -34,6 +32,7 @@ public final class ActorClasses implements Shareable {
   private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
   private final Map<Object, List<TaskCode>> deployedTasks = new LinkedHashMap<>(); // guarded by this
   private Map<Map.Entry<Value, Value>, ActorClass> ofWorkers = Map.of(); // guarded by this
+  private List<TaskCode> offeredTasks = List.of(); // of those classes; guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
   private volatile Map<String, TaskCode> tasks = Map.of(); // by name
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -65,16 +64,15 @@ public final class ActorClasses implements Shareable {
   /**
    * Replaces the classes whose code is in workers. A deployed class comes before one of these.
    *
-   * @param types each {@link HostedClass} by its type
+   * @param reader makes a class of an entry of the types
    * @param ignored hears of an entry that is none, and why
    */
-  public synchronized void offered(DictValue types, int most, BiConsumer<Value, String> ignored) {
+  public synchronized void offered(DictValue types, int most, BiFunction<Value, Value, ActorClass> reader,
+      BiConsumer<Value, String> ignored) {
     Map<Map.Entry<Value, Value>, ActorClass> now = new HashMap<>();
     types.entries().entrySet().stream().limit(most).map(Map.Entry::copyOf).forEach(each -> {
       try { // another instance would have all its actors loaded anew
-        now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : new ActorClass(
-            JavaValues.toJava(each.getKey(), String.class), JavaValues.toJava(each.getValue(), HostedClass.class),
-            ActorRules.in(each.getValue()).orElse(ActorRules.UNKNOWN)));
+        now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : reader.apply(each.getKey(), each.getValue()));
       } catch (RuntimeException e) {
         ignored.accept(each.getKey(), e.getMessage());
       }
@@ -92,7 +90,7 @@ public final class ActorClasses implements Shareable {
   /** Whether callers cannot use this operation of a type. */
   boolean lacks(String type, String operation) {
     TypeModel model = model(type);
-    return model == null || model.find(operation) == null || operation.equals(WorkerTurn.REFUSED);
+    return model == null || model.find(operation) == null || operation.equals(Refusal.NOTICE);
   }
 
   private void changed() {
@@ -101,16 +99,15 @@ public final class ActorClasses implements Shareable {
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
     byType = now;
     Map<String, TaskCode> code = new HashMap<>();
-    ofWorkers.values().forEach(type -> type.tasksOfWorkers().forEach((function, atOnce) -> {
-      TaskCode made = new WorkerTasks(type.name(), function, atOnce);
+    ofWorkers.values().forEach(type -> type.tasks().forEach(made -> {
       TaskCode known = tasks.get(made.name); // it knows which attempts run
-      code.put(made.name, known != null && known.atOnce == atOnce ? known : made);
+      code.put(made.name, known != null && known.atOnce == made.atOnce ? known : made);
     }));
+    List<TaskCode> before = offeredTasks;
+    offeredTasks = List.copyOf(code.values());
     deployedTasks.values().forEach(all -> all.forEach(one -> code.put(one.name, one)));
-    Map<String, TaskCode> before = tasks;
     tasks = code;
-    before.values().stream().filter(one -> one instanceof WorkerTasks && code.get(one.name) != one)
-        .forEach(TaskCode::replaced);
+    before.stream().filter(one -> code.get(one.name) != one).forEach(TaskCode::replaced);
     listeners.forEach(Runnable::run);
   }
 
@@ -158,8 +155,8 @@ public final class ActorClasses implements Shareable {
 
   /** The classes that run in this JVM, by type. */
   public Map<String, ClassRevision> deployed() {
-    return byType.values().stream().filter(one -> !one.isInWorkers())
-        .collect(Collectors.toMap(ActorClass::name, one -> one.state().revision()));
+    return byType.values().stream().filter(one -> one.revision().isPresent())
+        .collect(Collectors.toMap(ActorClass::name, one -> one.revision().orElseThrow()));
   }
 
   /** Says that no class of this type is deployed, which are, and what to do. */

@@ -11,12 +11,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** What the operator is told of the actors of one type. So nobody has to look at each of them. Thread-safe. */
 final class ActorCounts {
+  /** The longest pause of a reminder or a task that cannot run. */
+  static final long LONGEST_RETRY_MS = 30_000;
   /** A reminder that cannot run is tried again sooner than this, so after it the delay is over. */
-  private static final long DELAY_IS_OVER_MS = 2 * ActorShard.LONGEST_RETRY_MS;
+  private static final long DELAY_IS_OVER_MS = 2 * LONGEST_RETRY_MS;
 
   final String type;
   final AtomicLong actors = new AtomicLong();
@@ -51,10 +54,10 @@ final class ActorCounts {
     }
   }
 
-  /** Says so if this class cannot run all actors of the type; else null. */
-  synchronized String problemOf(ActorClass code) {
-    return code.isInWorkers() || latestVersion <= code.state().version() ? null
-        : UnfitStates.sentence(type, latestVersionAt, code.state().isOlderThan(latestVersion));
+  /** Says so if the class cannot run all actors of the type; else null. */
+  synchronized String problemOf(LongFunction<Optional<String>> refusalOfVersion) {
+    return refusalOfVersion.apply(latestVersion).map(why -> UnfitStates.sentence(type, latestVersionAt, why))
+        .orElse(null);
   }
 
   /** A message or a reminder was refused, and its actor has not handled that. */
@@ -82,17 +85,13 @@ final class ActorCounts {
     delay = null;
   }
 
-  /**
-   * @param message the one that has waited longest; null if none waits
-   * @param code null if no class of the type is deployed
-   */
-  synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, ActorClass code) {
+  /** @param message the one that has waited longest; null if none waits */
+  synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, List<String> warnings) {
     Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
         : new Event(nowMs - delayedSinceMs, delay);
     return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
         Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
-        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(),
-        code == null ? List.of() : code.warnings().list());
+        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(), warnings);
   }
 }

@@ -11,7 +11,10 @@ import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateNumbered;
 import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.SortedParts;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the facts of one actor add up to: its state, reminders, outbox, failed messages and counts of entries. */
@@ -76,7 +81,7 @@ final class ActorData {
 
   /** About how many bytes the fact takes; 0 for null. */
   static long weigh(ActorFact fact) {
-    return fact == null ? 0 : ActorObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
+    return fact == null ? 0 : FactObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
   }
 
   void apply(ActorFact fact) {
@@ -153,6 +158,22 @@ final class ActorData {
     }
     long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
     return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
+  }
+
+  /** @param runs whether an attempt of a task is running */
+  void describe(long wallMs, Predicate<MessageSent> runs, BiConsumer<String, Value> details) {
+    Map<Value, Value> times = new LinkedHashMap<>();
+    reminders.forEach((name, reminder) -> times.put(Value.of(name), Value.of(reminder.atMs())));
+    details.accept("state_version", state == null ? Value.none() : Value.of(state.version()));
+    details.accept("reminders", new DictValue(times));
+    details.accept("outbox", Value.of(outbox.size()));
+    if (!entries.isEmpty()) {
+      details.accept("entries", JavaValues.toValue(StateNumbers.sizes(entries.values())));
+    }
+    if (!failed.isEmpty()) {
+      details.accept("failed", Value.of(failed.size()));
+    }
+    outcomes.describe(this, wallMs, runs, details);
   }
 
   /** Null if none is stored. */

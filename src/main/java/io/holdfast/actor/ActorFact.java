@@ -26,10 +26,27 @@ sealed interface ActorFact {
   int PROTOCOL_OF_OUTCOMES = 4;
   /** The first one that has entries. */
   int PROTOCOL_OF_ENTRIES = 4;
+  int LONGEST_ERROR = 500;
+
+  /** Returns an error as facts store it, and as operators read it. */
+  static String shown(Object error) {
+    String text = error.toString();
+    return text.length() <= LONGEST_ERROR ? text : text.substring(0, LONGEST_ERROR) + "…";
+  }
 
   /** @param version the {@code StateVersion} of the class that had the state */
   @SinceProtocol(PROTOCOL)
   record StateSet(long version, DictValue state) implements ActorFact {
+    /** Returns the state that the fact sets, or null if it sets none. */
+    static StateSet in(ActorFact fact) {
+      return fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers() : null;
+    }
+
+    /** Returns the fact that sets this state in a log of that protocol. */
+    ActorFact with(SortedParts sorted, int protocol) {
+      return sorted.equals(SortedParts.NONE) || protocol < PROTOCOL_OF_SORTING ? this
+          : new SortedStateSet(version, state, sorted.natural(), sorted.compared());
+    }
   }
 
   /** In place of {@link StateSet}, if the state has sorted maps or sets. The lists are its {@link SortedParts}. */
@@ -124,6 +141,10 @@ sealed interface ActorFact {
 
     boolean isOutcome() {
       return then.isEmpty() && orElse.isEmpty() && task.isEmpty();
+    }
+
+    boolean wantsResult() {
+      return then.filter(Continuation::takesOutcome).isPresent();
     }
 
     /** A task keeps its first number, and so its id, when an operator retries it. */

@@ -2,10 +2,12 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.CompactFile.Aim;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.Scratch;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
@@ -43,6 +46,7 @@ final class ActorFile {
   /** Ends a name in a key. No name has it, and it comes before all that names have. */
   private static final char END = '\0';
   private static final int TIME_DIGITS = 16;
+  private static final int SLICE_BYTES = 256 << 10;
   private static final int PAGE = 256;
   private static final int PAGE_BYTES = 1 << 20;
   private static final int CACHE_MEGABYTES = 8;
@@ -654,5 +658,25 @@ final class ActorFile {
       }
       return null;
     }).otherwiseEmpty();
+  }
+
+  /** Reads the whole file, and reports it as lost if a checksum is wrong. Blocks. */
+  void verify(LongConsumer pace) {
+    if (!isUsed() || isLost() || isClosed()) {
+      return;
+    }
+    CompactFile stored = read(open -> open.file);
+    Path path = Path.of(stored.getFileName());
+    try (FileChannel channel = FileChannel.open(path)) {
+      BlockSums.BlockReader blocks = BlockSums.readerOf(channel, SLICE_BYTES);
+      for (long at = 0; at < stored.size() && !isClosed(); at += SLICE_BYTES) {
+        stored.sums.read(blocks, at, SLICE_BYTES);
+        pace.accept(SLICE_BYTES);
+      }
+    } catch (IOException e) {
+      if (Scratch.isLoss(e)) {
+        lost(path, e);
+      }
+    }
   }
 }

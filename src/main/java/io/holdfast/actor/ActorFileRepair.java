@@ -2,15 +2,11 @@ package io.holdfast.actor;
 
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.Replica;
-import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -19,7 +15,6 @@ import org.jetbrains.annotations.ApiStatus;
 /** Looks for damage in an {@link ActorFile}, and rebuilds the file of a running table. All methods block. */
 @ApiStatus.Internal
 public final class ActorFileRepair {
-  private static final int SLICE_BYTES = 256 << 10;
   private static final long LONGEST_TURN_SECONDS = 30;
 
   private ActorFileRepair() {
@@ -27,31 +22,12 @@ public final class ActorFileRepair {
 
   /** See {@link Replica#verifyFiles}. */
   public static void verify(ReplayedActors actors, LongConsumer pace) {
-    verify(actors.file, pace);
+    actors.file.verify(pace);
   }
 
   /** See {@link Replica#verifyFiles}. */
   public static void verify(ActorTable table, LongConsumer pace) {
-    verify(table.file(), pace);
-  }
-
-  private static void verify(ActorFile file, LongConsumer pace) {
-    if (!file.isUsed() || file.isLost() || file.isClosed()) {
-      return;
-    }
-    CompactFile stored = file.read(open -> open.file);
-    Path path = Path.of(stored.getFileName());
-    try (FileChannel channel = FileChannel.open(path)) {
-      BlockSums.BlockReader blocks = BlockSums.readerOf(channel, SLICE_BYTES);
-      for (long at = 0; at < stored.size() && !file.isClosed(); at += SLICE_BYTES) {
-        stored.sums.read(blocks, at, SLICE_BYTES);
-        pace.accept(SLICE_BYTES);
-      }
-    } catch (IOException e) {
-      if (Scratch.isLoss(e)) {
-        file.lost(path, e);
-      }
-    }
+    table.file().verify(pace);
   }
 
   /**

@@ -114,7 +114,7 @@ public final class ActorKit<T> {
   public <O> O actor(Class<O> type, String otherKey) {
     String target = ActorNames.of(type, otherKey);
     ActorClass code = classes.find(ActorNames.type(target));
-    Strictness strictness = code == null ? Strictness.of(type) : code.state().strictness();
+    Strictness strictness = code instanceof JavaActorClass own ? own.state.strictness() : Strictness.of(type);
     return type.cast(TypedProxies.of(Recorder.model(type), strictness, (operation, arguments) -> {
       if (!table.covers(target)) {
         throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "

@@ -14,13 +14,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -42,15 +41,15 @@ public final class ActorRepair {
   }
 
   /** Of one actor: what has an id, or all. */
-  private record Chosen(List<MessageFailed> failed, List<MessageRelay.Message> messages, List<Retry> reminders) {
+  private record Chosen(List<MessageFailed> failed, List<Pending> messages, List<Retry> reminders) {
     /** @param waiting whether an empty id also means what waits */
     static Chosen of(LoadedActor actor, String id, boolean waiting) {
-      ActorData data = actor.object().data();
+      ActorData data = actor.data();
       Predicate<Object> hasId = own -> id.equals(own.toString());
       Predicate<Object> waits = id.isEmpty() ? own -> waiting : hasId;
       return new Chosen(data.failed().stream().filter(one -> id.isEmpty() || hasId.test(one.number())).toList(),
-          actor.cell.shard.table().relay().waiting(actor.cell, data.outbox()).stream()
-              .filter(message -> waits.test(message.fact.number())).toList(),
+          actor.outboxes().waiting(actor.cell, data.outbox()).stream()
+              .filter(message -> waits.test(message.number)).toList(),
           actor.cell.retries.values().stream().filter(retry -> waits.test(REMINDER + retry.due().name())
               && retry.due().equals(data.reminders().get(retry.due().name()))).toList());
     }
@@ -82,7 +81,7 @@ public final class ActorRepair {
     };
     Stream.of(table.totals().failed.navigableKeySet(), table.retrying())
         .forEach(sorted -> sorted.tailSet(from).stream().limit(MOST_ACTORS + 1).forEach(note));
-    table.relay().sendersThatWait(note);
+    table.outboxes().sendersThatWait(note);
     boolean hasMore = names.size() > MOST_ACTORS;
     List<FailedMessage> shown = new ArrayList<>();
     Future<Void> collected = Future.succeededFuture();
@@ -105,10 +104,10 @@ public final class ActorRepair {
     all.failed.stream().filter(one -> isBehind.test(one.number())).limit(most)
         .forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false, one.reminder(),
             one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
-    all.messages.stream().sorted(Comparator.comparingLong(message -> message.fact.number()))
-        .filter(message -> isBehind.test(message.fact.number())).limit(most)
-        .forEach(message -> shown.add(table.relay().shown(message,
-            actor.object().data().outcomes().failureOf(message.fact.number()))));
+    all.messages.stream().sorted(Comparator.comparingLong(message -> message.number))
+        .filter(message -> isBehind.test(message.number)).limit(most)
+        .forEach(message -> shown.add(table.outboxes().shown(message,
+            actor.data().outcomes().failureOf(message.number))));
     all.reminders.stream().sorted(Comparator.comparing(retry -> retry.due().name()))
         .filter(retry -> isBehind.test(REMINDER + retry.due().name())).limit(most).forEach(retry -> {
           Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
@@ -123,8 +122,8 @@ public final class ActorRepair {
   public Future<Integer> retry(String name, String id) {
     return table.withActor(name, 0, actor -> inTurn(actor, () -> {
       Chosen chosen = Chosen.of(actor, id, true);
-      actor.object().retry(chosen.failed);
-      table.relay().retry(chosen.messages);
+      new Settlement(actor, null, null).retry(chosen.failed);
+      table.outboxes().retry(chosen.messages);
       chosen.endPauses(actor.cell);
       return chosen.size();
     }));
@@ -132,18 +131,17 @@ public final class ActorRepair {
 
   /** @param id empty for all that have failed, and with {@code waiting} also all that wait @return how many */
   public Future<Integer> discard(String name, String id, boolean waiting) {
-    return table.withActor(name, List.<MessageRelay.Message>of(), actor ->
-        table.relay().withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
+    return table.withActor(name, List.<Pending>of(), actor ->
+        table.outboxes().withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
         table.withActor(name, 0, actor -> inTurn(actor, () -> {
           Chosen chosen = Chosen.of(actor, id, waiting);
-          Set<Long> there = actor.object().data().outbox().stream().map(MessageSent::number)
-              .collect(Collectors.toSet());
-          List<MessageSent> messages = stopped.stream().map(message -> message.fact)
-              .filter(message -> there.contains(message.number())).toList();
-          actor.object().discard(chosen.failed, messages, chosen.reminders.stream().map(Retry::due).toList());
+          List<MessageSent> messages = stopped.stream().map(message -> actor.data().message(message.number))
+              .filter(Objects::nonNull).toList();
+          new Settlement(actor, null, null)
+              .discard(chosen.failed, messages, chosen.reminders.stream().map(Retry::due).toList());
           chosen.endPauses(actor.cell);
           return chosen.failed.size() + messages.size() + chosen.reminders.size();
-        })).andThen(done -> table.relay().endWithdrawal(stopped, done.succeeded())));
+        })).andThen(done -> table.outboxes().endWithdrawal(stopped, done.succeeded())));
   }
 
   /** @param change throws only before it has committed anything */

@@ -44,8 +44,6 @@ import java.util.TreeSet;
 final class ActorShard {
   /** An actor is unloaded when nobody has used it for so long. */
   static final long IDLE_MS = 5_000;
-  /** Of a reminder that cannot run. */
-  static final long LONGEST_RETRY_MS = 30_000;
   /** With more, those that were used longest ago are unloaded sooner. */
   private static final int MOST_LOADED = 16_384;
   private static final int LEAST_LOADED = 256;
@@ -163,12 +161,12 @@ final class ActorShard {
   }
 
   private void requireAllowed(Call call, LoadedActor actor) {
-    boolean isOfActor = call.sender() instanceof Sender.Outbox || call instanceof ReminderCall;
+    boolean isOfActor = ActorObject.causeOf(call).isTriedAgain();
     OperationModel common = isOfActor && call.operation().equals(ObjectRuntime.CANCEL) ? null
         : ObjectOperations.MODEL.find(call.operation());
     Caller caller = call.caller();
     if (call.operation().equals(JointTurn.OPERATION)) {
-      throw ActorTable.takesNoBatch(actor.name());
+      throw FactObject.refusalOfBatch(actor.name());
     } else if (call.operation().equals("expire_after")) {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
@@ -185,7 +183,7 @@ final class ActorShard {
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
           + "answer, so it was not run. Use a new number for each call");
     }
-    if (call.operation().equals("drop")) {
+    if (call.operation().equals("drop") && actor.runtime.whyEnded() == null) {
       StateChanges.requireMayDrop(actor);
     }
     if (call.sender() instanceof Sender.OtherOutbox) {
@@ -215,7 +213,7 @@ final class ActorShard {
 
   private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {
     table.host().sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
-    if (common == null && actor.code() != null && actor.code().type().model().find(message.operation()) == null) {
+    if (common == null && actor.code() != null && actor.runtime.type().model().find(message.operation()) == null) {
       throw new Unavailable(message + " did not run: the class at this host has no such operation; deploy the later "
           + "class on every host");
     }
@@ -246,7 +244,7 @@ final class ActorShard {
 
   private LoadedActor use(LoadedActor actor) {
     actor.usedMs = loop.nowMs();
-    if (actor.code() == table.classes().find(actor.cell.counts.type) || actor.isBusy()) {
+    if (actor.actorClass() == table.classes().find(actor.cell.counts.type) || actor.isBusy()) {
       return actor;
     }
     Future<Void> earlier = actor.runtime.lastKept();
@@ -287,7 +285,7 @@ final class ActorShard {
   private void rest(LoadedActor actor) {
     ActorCell cell = actor.cell;
     SessionLedger sessions = table.host().sessions();
-    boolean getsMessages = table.relay().hasMessagesFor(cell.name);
+    boolean getsMessages = table.outboxes().messages.hasMessagesFor(cell.name);
     Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
         Sender.of(session) instanceof Sender.OwnOutbox ? getsMessages : sessions.mayRepeat(session, latest));
     unload(actor, state);
@@ -296,7 +294,7 @@ final class ActorShard {
     } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
       remove(cell, table.journal().append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
     } else if (state.facts().length == 0) {
-      plan(cell, loop.wallMs() + LONGEST_RETRY_MS);
+      plan(cell, loop.wallMs() + ActorCounts.LONGEST_RETRY_MS);
     } else {
       settle(cell);
     }
@@ -460,7 +458,7 @@ final class ActorShard {
   boolean isBehindWithReminders() {
     return !due.isEmpty() && due.first().dueMs <= loop.wallMs()
         || due.size() > MOST_DUE && table.host().refusalOfGrowth() != null
-        && due.first().dueMs <= loop.wallMs() + LONGEST_RETRY_MS;
+        && due.first().dueMs <= loop.wallMs() + ActorCounts.LONGEST_RETRY_MS;
   }
 
   /** The same of single types. */
@@ -484,7 +482,7 @@ final class ActorShard {
 
   /** The actor has a slot. It may have waited for that, and may be gone by now. */
   private void remind(ActorCell cell, long wallMs) {
-    ActorData data = cell.isRemoved || !table.isOpen() ? new ActorData() : load(cell).object().data();
+    ActorData data = cell.isRemoved || !table.isOpen() ? new ActorData() : load(cell).data();
     List<ReminderCall> calls = data.reminders().values().stream().filter(reminder -> nextMs(cell, reminder) <= wallMs)
         .sorted(Comparator.comparingLong(ReminderSet::atMs))
         .map(reminder -> new ReminderCall(cell.name, reminder, data.traces().of(reminder), retryOf(cell, reminder)))
@@ -522,14 +520,14 @@ final class ActorShard {
       settle(cell);
       return;
     }
-    Map<String, ReminderSet> all = load(cell).object().data().reminders();
+    Map<String, ReminderSet> all = load(cell).data().reminders();
     Map<String, Retry> retries = new HashMap<>(cell.retries);
     for (ReminderCall call : calls) {
       if (call.answer().failed() && !call.madeFacts()) {
         Retry retry = call.retry(loop.nowMs());
         retries.put(call.due().name(), retry);
         cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name()
-            + "' of '" + cell.name + "' cannot run: " + ActorObject.shown(retry.error()));
+            + "' of '" + cell.name + "' cannot run: " + ActorFact.shown(retry.error()));
       }
     }
     retries.values().removeIf(retry -> !retry.due().equals(all.get(retry.due().name())));

@@ -20,7 +20,6 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.StopSteps;
-import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
@@ -57,14 +56,13 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class ActorTable {
-  static final DictValue NO_OPTIONS = DictValue.of();
   private static final Logger log = LoggerFactory.getLogger(ActorTable.class);
 
   private final ActorHost host;
   private final ActorClasses classes;
   private final Journal journal;
   private final List<ActorShard> shards;
-  private final MessageRelay relay;
+  private final Outboxes outboxes;
   private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
   private final ActorFile file;
   private final DiskReminders reminders;
@@ -90,11 +88,11 @@ public final class ActorTable {
     failureLog = new FailureLog(loops.get(0));
     reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
-    relay = new MessageRelay(host, classes, loops.get(0));
+    outboxes = new Outboxes(host, classes, journal, failureLog, loops.get(0));
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
     for (StoredActor actor : stored.handOver()) {
       ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
-      actor.withOutbox(data -> relay.restore(cell, data));
+      actor.withOutbox(data -> outboxes.restore(cell, data));
       toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
     }
     totals.book(true);
@@ -108,9 +106,9 @@ public final class ActorTable {
       unfit.clear();
       shards.forEach(shard -> shard.loop().run(shard::classesChanged));
       loops.get(0).run(reminders::classesChanged);
-      loops.get(0).run(relay::classesChanged);
+      loops.get(0).run(outboxes::classesChanged);
     });
-    loops.get(0).run(relay::start);
+    loops.get(0).run(outboxes::start);
     loops.get(0).run(reminders::look);
   }
 
@@ -155,7 +153,7 @@ public final class ActorTable {
 
   /** Whether the call is a message that this table has sent. */
   public boolean hasSent(Call call) {
-    return relay.hasSent(call);
+    return outboxes.messages.hasSent(call);
   }
 
   Future<Value> ask(CallData question) {
@@ -166,11 +164,6 @@ public final class ActorTable {
     AskCall call = new AskCall(question);
     call(call);
     return call.answer();
-  }
-
-  public static BadArguments takesNoBatch(String name) {
-    return new BadArguments("'" + name + "' is an actor, and actors take no part in batches; give it an operation that "
-        + "does all of it, and sends messages to the other objects");
   }
 
   private ActorShard shardOf(String name) {
@@ -191,8 +184,8 @@ public final class ActorTable {
     return journal;
   }
 
-  MessageRelay relay() {
-    return relay;
+  Outboxes outboxes() {
+    return outboxes;
   }
 
   UnfitStates unfit() {
@@ -360,7 +353,7 @@ public final class ActorTable {
 
   /** See {@link MessageRelay#floors}. */
   public Map<Integer, Long> floorsOfMessages() {
-    return relay.floors();
+    return outboxes.messages.floors();
   }
 
   public SessionLedger sessions() {
@@ -387,7 +380,7 @@ public final class ActorTable {
       for (ActorFile.Named one : file.names(name, inclusive, most + 1)) {
         if (!found.containsKey(one.name())) {
           found.put(one.name(), one.incarnation() == null ? null
-              : new Made(one.name(), one.incarnation(), ActorNames.type(one.name()), NO_OPTIONS));
+              : new Made(one.name(), one.incarnation(), ActorNames.type(one.name()), FactObject.NO_OPTIONS));
         }
       }
       return found.entrySet().stream().limit(most + 1L).iterator();
@@ -409,7 +402,7 @@ public final class ActorTable {
       public Map.Entry<String, Made> next() {
         ActorCell cell = rest.next();
         return new AbstractMap.SimpleEntry<>(cell.name,
-            cell.exists() ? new Made(cell.name, cell.incarnation, cell.counts.type, NO_OPTIONS) : null);
+            cell.exists() ? new Made(cell.name, cell.incarnation, cell.counts.type, FactObject.NO_OPTIONS) : null);
       }
     };
   }
@@ -417,12 +410,13 @@ public final class ActorTable {
   /** All types that have a class or actors, sorted. */
   public List<ActorUse> use() {
     classes.models().forEach(model -> counts.computeIfAbsent(model.name(), ActorCounts::new));
-    Map<ActorCounts, Event> waiting = relay.longestWaiting();
+    Map<ActorCounts, Event> waiting = outboxes.messages.longestWaiting();
     long nowMs = shards.get(0).loop().nowMs();
     Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls().stalls().stream())
         .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
     return counts.values().stream()
-        .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type), classes.find(type.type)))
+        .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type),
+            Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of())))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
         .sorted(Comparator.comparing(ActorUse::type)).toList();
   }
@@ -432,13 +426,13 @@ public final class ActorTable {
     Map<String, String> problems = new TreeMap<>(unfit.sentences());
     counts.forEach((type, known) -> {
       ActorClass code = classes.find(type);
-      String problem = code != null ? known.problemOf(code) : known.actors.get() == 0 ? null
+      String problem = code != null ? known.problemOf(code::refusalOfVersion) : known.actors.get() == 0 ? null
           : "The " + known.actors + " actors of the type " + type + " are unavailable: " + classes.missing(type) + ".";
       if (problem != null) {
         problems.put(type, problem);
       }
     });
-    relay.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
+    outboxes.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
         + ActorClasses.missingTasks(task) + "."));
     classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
     return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
@@ -520,7 +514,7 @@ public final class ActorTable {
   /** For a test kit, whose loop runs nothing else while it looks at the result. */
   Future<ActorData> dataOf(String name) {
     ActorShard shard = shardOf(name);
-    return on(shard, () -> shard.load(findOrAdd(name, shard)).object().data());
+    return on(shard, () -> shard.load(findOrAdd(name, shard)).data());
   }
 
   /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
@@ -572,7 +566,7 @@ public final class ActorTable {
   /** Ends all actors here: their calls fail with this reason. Nothing is sent or reminded any more. */
   public Future<?> close(HoldfastException reason) {
     closed = reason;
-    return new StopSteps().run(relay::close).run(stopListening).run(() -> firstLoop().run(reminders::close))
+    return new StopSteps().run(outboxes::close).run(stopListening).run(() -> firstLoop().run(reminders::close))
         .await(() -> onEachShard(shard -> shard.close(reason))).await(file::close).done();
   }
 

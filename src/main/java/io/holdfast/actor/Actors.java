@@ -58,13 +58,13 @@ public final class Actors implements Deployable {
 
   /** These classes, and one more. */
   public Actors and(Class<? extends Actor<?>> type) {
-    return with(deployment -> new ActorClass(type, ActorClass.constructorOf(type), deployment));
+    return with(deployment -> new JavaActorClass(type, JavaActorClass.constructorOf(type), deployment));
   }
 
   /** These classes, and one more, as in {@link #of(Class, Supplier)}. */
   public <A extends Actor<?>> Actors and(Class<A> type, Supplier<A> factory) {
     Objects.requireNonNull(factory, "factory");
-    return with(deployment -> new ActorClass(type, factory, deployment));
+    return with(deployment -> new JavaActorClass(type, factory, deployment));
   }
 
   private Actors with(Function<ActorDeployment, ActorClass> more) {

@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.OutcomeExpected;
+import io.holdfast.actor.OutboxOwner.Delivery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -21,35 +22,31 @@ import io.holdfast.model.Sender;
 import io.holdfast.object.KeptFailures;
 
 /** One attempt of the {@link MessageRelay} to deliver a message. */
-class Attempt extends PromisedCall {
+final class Attempt extends PromisedCall {
   /** Begins the holder of a message that waits for a class that can run it. A message holds nothing else. */
   private static final String TO_ACTOR = "to an actor";
   /** For an object that nobody has created. Meanwhile the message is tried every second, and holds the floors down. */
   private static final long LONGEST_WAIT_FOR_OBJECT_MS = 3_600_000;
 
   final MessageSent message;
-  final ActorCell from;
+  final OutboxOwner from;
+  final Outboxes outboxes;
   final Attempt before; // in its round; null for the first
   final PartitionLayout layout; // when it was made
   volatile boolean isWithdrawn;
-  private final OutcomeExpected expected; // null for a plain message
+  private final MessageRelay.Message sent;
   private final boolean mayWaitForObject;
   private volatile boolean hasFoundOperation;
 
-  Attempt(MessageRelay.Message sent, ActorCell from, long ageMs, long floor, Attempt before, PartitionLayout layout) {
-    this(sent, sent.whole(), from, ageMs, floor, before, layout);
-  }
-
-  private Attempt(MessageRelay.Message sent, MessageSent whole, ActorCell from, long ageMs, long floor, Attempt before,
-      PartitionLayout layout) {
-    super(new CallData(CallTarget.of(sent.fact.call().object()), sent.fact.call().op(),
-        Arguments.of(whole.call().args()),
-        new Caller(Sender.outbox(from.shard.table().host().partition(), layout.partitionOf(sent.fact.call().object()))
-            .session(), holder(sent, from), sent.fact.number(), floor), NO_DEADLINE, null, null, sent.trace));
-    mayWaitForObject = ageMs < LONGEST_WAIT_FOR_OBJECT_MS;
-    this.from = from;
-    message = whole;
-    expected = sent.expected;
+  Attempt(Outboxes outboxes, MessageRelay.Message sent, long floor, Attempt before, PartitionLayout layout) {
+    super(new CallData(CallTarget.of(sent.call().object()), sent.call().op(), Arguments.of(sent.call().args()),
+        new Caller(Sender.outbox(outboxes.host.partition(), layout.partitionOf(sent.call().object())).session(),
+            holder(sent, outboxes), sent.number, floor), NO_DEADLINE, null, null, sent.trace));
+    mayWaitForObject = outboxes.loop.nowMs() - sent.sinceMs < LONGEST_WAIT_FOR_OBJECT_MS;
+    this.outboxes = outboxes;
+    this.sent = sent;
+    from = sent.sender;
+    message = sent.fact;
     this.before = before;
     this.layout = layout;
     if (leavesPartition()) {
@@ -57,16 +54,15 @@ class Attempt extends PromisedCall {
     }
   }
 
-  private static String holder(MessageRelay.Message sent, ActorCell from) {
-    String waits = sent.fact.toActor() && !handlesRefusal(sent.fact, sent.expected, from) ? TO_ACTOR : "";
-    return sent.expected != null && sent.expected.then().filter(Continuation::takesOutcome).isPresent()
-        ? waits + RequestResults.WANTED : waits;
+  private static String holder(MessageRelay.Message sent, Outboxes outboxes) {
+    String waits = sent.fact.toActor() && !handlesRefusal(sent, outboxes) ? TO_ACTOR : "";
+    return sent.expected != null && sent.expected.wantsResult() ? waits + RequestResults.WANTED : waits;
   }
 
-  private static boolean handlesRefusal(MessageSent message, OutcomeExpected expected, ActorCell from) {
-    ActorClass code = from.shard.table().classes().find(from.counts.type);
-    return expected != null && expected.orElse().isPresent()
-        || code != null && code.handlesRefusals() && !StateChanges.isOne(message.call(), from.name, code);
+  private static boolean handlesRefusal(MessageRelay.Message sent, Outboxes outboxes) {
+    ActorClass code = outboxes.classes.find(sent.sender.counts.type);
+    return sent.expected != null && sent.expected.orElse().isPresent()
+        || code != null && code.handlesRefusals() && !StateChanges.isOne(sent.call(), sent.sender.name, code);
   }
 
   /** Whether the call is a message that waits for a class that can read its arguments. */
@@ -80,10 +76,10 @@ class Attempt extends PromisedCall {
 
   /** Whether it brings the outcome of a request or a task to its sender. */
   boolean isOutcome() {
-    return expected != null && expected.isOutcome();
+    return sent.expected != null && sent.expected.isOutcome();
   }
 
-  final boolean leavesPartition() {
+  boolean leavesPartition() {
     return sender() instanceof Sender.OtherOutbox;
   }
 
@@ -92,9 +88,15 @@ class Attempt extends PromisedCall {
     return before == null || before.madeFacts() ? null : new Unavailable("an earlier message comes first");
   }
 
-  /** The class of its target has the operation. Whatever is missing from now on, that operation misses. */
-  void foundOperation() {
+  /**
+   * The class of its target has the operation. Whatever is missing from now on, that operation misses.
+   *
+   * @return false for an outcome that its actor no longer expects
+   */
+  boolean arrivesAt(ActorData target) {
     hasFoundOperation = true;
+    OutcomeExpected own = target.outcomes().of(message.number()); // null if the actor that has sent it was dropped
+    return !isOutcome() || own != null && !own.dropped();
   }
 
   /** Null if the target has taken the message. */
@@ -102,14 +104,8 @@ class Attempt extends PromisedCall {
     return KeptFailures.unwrap((HoldfastException) answer().cause());
   }
 
-  /** Whether its sender has something to store. */
-  boolean hasNews() {
-    return isFinal();
-  }
-
-  /** Has the sender store the {@link #hasNews news}, in a turn. @return whether the message has left the outbox */
-  boolean tell(ActorObject sender) {
-    return sender.delivered(message, answer().result(), failure());
+  Delivery delivery() {
+    return new Delivery(message, answer().result(), failure(), null);
   }
 
   /** Whether the target has taken or refused the message. Otherwise it may take it later. */
@@ -130,7 +126,6 @@ class Attempt extends PromisedCall {
   private boolean waitsForObject() {
     boolean isMissing = answer().cause() instanceof NoSuchObject // another partition wraps one of the target's code
         && (leavesPartition() || !hasFoundOperation && !madeFacts());
-    return isMissing && mayWaitForObject && !Names.isAnonymous(target().name())
-        && !handlesRefusal(message, expected, from);
+    return isMissing && mayWaitForObject && !Names.isAnonymous(target().name()) && !handlesRefusal(sent, outboxes);
   }
 }

@@ -8,7 +8,6 @@ import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderEnded;
 import io.holdfast.actor.ActorFact.ReminderSet;
-import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -17,8 +16,6 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.StateModel.Written;
-import io.holdfast.model.Strictness;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * What one operation of an actor wants to change and send. None of it is a fact before the operation has succeeded, so
@@ -41,44 +37,32 @@ final class Effects {
   private static final int MOST_REMINDER_BYTES = 16 << 20;
   /** Of a message or a reminder, as JSON. */
   static final int MOST_CALL_BYTES = 1 << 20;
+  /** Of an item for {@code ChangesTo}: the largest state, the names, and the most changes of entries. */
+  static final int MOST_CHANGE_BYTES = StateModel.MOST_BYTES + EntryEffects.MOST_BYTES + 64 * EntryEffects.MOST_CHANGES;
   private static final int LONGEST_NAME = 200;
   private static final long SHORTEST_PERIOD_MS = 100;
   /** The year 2286. A later time is a mistake, such as one in microseconds. */
   private static final long LATEST_MS = 9_999_999_999_999L;
 
+  private final ActorSite home;
   private final ActorData data;
-  private final StateModel form; // null if the code is in a worker, which converts and compares states itself
-  private final Supplier<Object> initial;
-  private final Recording recording;
-  private Object state;
-  private Written before; // the state that needs no fact
-  private Written after; // null until the facts are made
-  private StateSet toStore; // null if the state needs no fact
-  private boolean isSet;
+  private ActorFact toStore; // null if the state needs no fact
   private boolean isDeleted;
   private EntryEffects entries; // null unless the operation may use some
+  private List<ActorFact> ofEntries; // null until they are needed
   private final List<Outgoing> messages = new ArrayList<>(0);
   private final Set<String> cancelled = new LinkedHashSet<>(0); // names of tasks
   private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
 
-  Effects(ActorData data, StateModel form, Written loaded, Supplier<Object> initial) {
-    this.data = data;
-    this.form = form;
-    this.initial = initial;
-    recording = new Recording(form == null ? Strictness.ALWAYS : form.strictness());
-    state = loaded == null ? null : loaded.state();
-    before = loaded;
-  }
-
-  /** Of an operation that runs in a worker. */
-  Effects(ActorData data) {
-    this(data, null, null, null);
+  Effects(ActorSite home) {
+    this.home = home;
+    data = home.data();
   }
 
   // ---------------------------------------------------------------- what the actor does
 
-  void store(StateSet ofWorker) {
-    toStore = ofWorker;
+  void store(StateSet state, SortedParts sorted) {
+    toStore = state.with(sorted, home.journal().protocol());
   }
 
   /** Call this before anything else is done. */
@@ -96,28 +80,7 @@ final class Effects {
     return entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
   }
 
-  Recording recording() {
-    return recording;
-  }
-
-  Object state() {
-    recording.noteRead(state);
-    return state;
-  }
-
-  void setState(Object next) {
-    state = next;
-    isSet = true;
-  }
-
   void delete() {
-    before = form.writeFirst(initial);
-    state = before.state();
-    isSet = false;
-    deleteStored();
-  }
-
-  void deleteStored() {
     isDeleted = true;
     reminders.clear();
     messages.forEach(Outgoing::drop);
@@ -173,7 +136,7 @@ final class Effects {
   void reserveFor(ObjectCall change) {
     try {
       if (change != null) {
-        messages.add(new Outgoing(message(change, false, StateChanges.MOST_BYTES)));
+        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES)));
       }
     } catch (TooLarge e) {
       throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
@@ -229,7 +192,7 @@ final class Effects {
   private static <F extends ActorFact> F storable(F fact, ObjectCall call, int mostBytes) {
     long bytes = ActorData.weigh(fact);
     try {
-      bytes = bytes > MOST_OUTBOX_BYTES ? bytes : ActorObject.STORED.facts().encode(fact).length;
+      bytes = bytes > MOST_OUTBOX_BYTES ? bytes : FactObject.STORED.facts().encode(fact).length;
     } catch (RuntimeException e) {
       throw new BadArguments("the arguments for " + call.object() + "." + call.op() + " cannot be kept: "
           + e.getMessage());
@@ -243,41 +206,26 @@ final class Effects {
 
   // ---------------------------------------------------------------- what becomes of it
 
-  /**
-   * The facts, of which the messages have no numbers yet. The state is compared, so a change inside one of its lists
-   * counts as {@link #setState} does.
-   *
-   * @param protocol that all hosts read
-   * @param onlyReads whether any fact would fail the operation
-   * @throws HoldfastException if the state cannot be stored, or there would be too many reminders
-   */
-  List<ActorFact> facts(int protocol, boolean onlyReads) {
-    recording.requireNoRefusal();
+  boolean hasNoState() {
+    return isDeleted || data.state() == null;
+  }
+
+  /** The state says for the entries, too, that the actor exists, and which class is too old for it. */
+  boolean needsStateForEntries() {
+    ofEntries = ofEntries != null ? ofEntries : entries == null ? List.of() : entries.facts();
+    return !ofEntries.isEmpty() && (hasNoState() || data.state().version() != entries.version());
+  }
+
+  /** The messages among them have no numbers yet. Throws if there would be too many reminders or entries. */
+  List<ActorFact> facts() {
     List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
       facts.add(new Deleted());
     }
-    after = form == null ? null : form.write(this::state, before);
-    if (onlyReads && after != null && !form.strictness().isStrict() && !after.sorted().equals(before.sorted())
-        && after.hasSameParts(before)) {
-      form.strictness().warn("An operation that only reads has changed whether a map or set of the state is sorted, "
-          + "which is not stored. Sort a copy, and do not give it to setState()");
-      after = before;
-    }
-    List<ActorFact> ofEntries = entries == null ? List.of() : entries.facts();
-    // The state says for the entries, too, that the actor exists, and which class is too old for it.
-    boolean needsState = !ofEntries.isEmpty()
-        && (isDeleted || data.state() == null || data.state().version() != entries.version());
-    if (after != null && (!after.isSameAs(before) || needsState || isSet && (isDeleted || data.state() == null))) {
-      toStore = new StateSet(form.version(), form.requireStorable(after).parts());
-    } else if (needsState && toStore == null) {
+    if (needsStateForEntries() && toStore == null) {
       throw new BadArguments("changed entries need a stored state of the same version; correct the worker");
-    }
-    if (toStore != null) {
-      SortedParts sorted = after == null || protocol < ActorFact.PROTOCOL_OF_SORTING ? SortedParts.NONE
-          : after.sorted();
-      facts.add(sorted.equals(SortedParts.NONE) ? toStore
-          : new SortedStateSet(toStore.version(), toStore.state(), sorted.natural(), sorted.compared()));
+    } else if (toStore != null) {
+      facts.add(toStore);
     }
     facts.addAll(ofEntries);
     int count = isDeleted ? 0 : data.reminders().size();
@@ -309,23 +257,18 @@ final class Effects {
     return facts;
   }
 
-  /** The state after {@link #facts}; null if the code is in a worker. */
-  Written loaded() {
-    return after;
-  }
-
   /**
    * @param others the messages that they would join
    * @param times how many outboxes it may fill
    * @throws TooLarge if an empty outbox would have no room for the messages
    */
-  boolean hasRoomInOutbox(String actor, ActorData.Load others, int times) {
+  boolean hasRoomInOutbox(ActorData.Load others, int times) {
     long bytes = 0;
     for (Outgoing message : messages) {
       bytes += message.bytes();
     }
     if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
-      throw new TooLarge("an operation of '" + actor + "' has sent " + messages.size() + " messages of " + bytes
+      throw new TooLarge("an operation of '" + home.name() + "' has sent " + messages.size() + " messages of " + bytes
           + " bytes, and its outbox takes " + OUTBOX_LIMIT + "; send the rest in a later operation");
     }
     return messages.isEmpty() || others.count() + messages.size() <= times * MOST_MESSAGES
@@ -333,12 +276,12 @@ final class Effects {
   }
 
   /** What has failed is always kept, so the limit applies to what could fail next. */
-  void requireRoomForFailures(String actor) {
+  void requireRoomForFailures() {
     if ((data.failed().size() >= MOST_MESSAGES || data.failedBytes() >= MOST_OUTBOX_BYTES) && (!messages.isEmpty()
         || reminders.values().stream().anyMatch(set -> set != null && !data.reminders().containsKey(set.name())))) {
-      throw new TooLarge("'" + actor + "' keeps " + data.failed().size() + " failed messages. From " + OUTBOX_LIMIT
-          + " on, it cannot send or add a reminder, so the call had no effect; retry or discard them with 'holdfast "
-          + "failed'");
+      throw new TooLarge("'" + home.name() + "' keeps " + data.failed().size() + " failed messages. From "
+          + OUTBOX_LIMIT + " on, it cannot send or add a reminder, so the call had no effect; retry or discard them "
+          + "with 'holdfast failed'");
     }
   }
 
@@ -346,8 +289,8 @@ final class Effects {
   boolean grows(List<ActorFact> facts) {
     long more = isDeleted ? -data.stateBytes() - data.entryBytes() - data.reminderBytes() : 0;
     for (ActorFact fact : facts) {
-      if (fact instanceof StateSet || fact instanceof SortedStateSet) {
-        more += ActorData.weigh(toStore) - (isDeleted ? 0 : data.stateBytes());
+      if (StateSet.in(fact) != null) {
+        more += ActorData.weigh(StateSet.in(fact)) - (isDeleted ? 0 : data.stateBytes());
       } else if (fact instanceof EntriesCounted counted) {
         EntriesCounted earlier = isDeleted ? null : data.entries().get(counted.name());
         more += counted.bytes() - (earlier == null ? 0 : earlier.bytes());

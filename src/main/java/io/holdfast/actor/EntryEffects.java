@@ -46,7 +46,7 @@ final class EntryEffects {
   private static final Object REMOVAL = new Object();
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{Nd}_-]{1,100}");
 
-  private final LoadedActor home;
+  private final ActorSite home;
   private final EntryStore store;
   private final OperationContext operation;
   private final long version;
@@ -60,12 +60,12 @@ final class EntryEffects {
   private long watchedBytes;
 
   /** @param version of the class */
-  EntryEffects(LoadedActor home, OperationContext operation, long version, boolean onlyReads) {
+  EntryEffects(ActorSite home, OperationContext operation, long version, boolean onlyReads) {
     this.home = home;
     this.operation = operation;
     this.version = version;
     this.onlyReads = onlyReads;
-    store = home.cell.shard.table().file().entries();
+    store = home.entries();
   }
 
   long version() {
@@ -91,7 +91,7 @@ final class EntryEffects {
   }
 
   private EntriesCounted stored(String name) {
-    return isDeleted ? null : home.object().data().entries().get(name);
+    return isDeleted ? null : home.data().entries().get(name);
   }
 
   private EntryDraft draft(EntryForm form) {
@@ -102,7 +102,7 @@ final class EntryEffects {
   }
 
   private Space space(EntryDraft draft) {
-    return new Space(home.cell.incarnation, draft.stored == null ? 0 : draft.stored.space());
+    return new Space(home.incarnation(), draft.stored == null ? 0 : draft.stored.space());
   }
 
   private String entry(EntryDraft draft, byte[] key) {
@@ -265,7 +265,7 @@ final class EntryEffects {
   }
 
   private <T> Future<T> unreadable(Throwable why) {
-    return Future.failedFuture(why instanceof HoldfastException ? why : home.cell.shard.table().unreadable(why));
+    return Future.failedFuture(why instanceof HoldfastException ? why : home.unreadable(why));
   }
 
   /** The object for the user's code. @param stored null if the store does not have the key */
@@ -298,7 +298,7 @@ final class EntryEffects {
     try {
       return draft.form.keyOf(key);
     } catch (RuntimeException unfit) {
-      throw new Unavailable(home.code() + " cannot take the key of " + entry(draft, key) + "; declare it as Long");
+      throw new Unavailable(home.actorClass() + " cannot take the key of " + entry(draft, key) + "; declare it as Long");
     }
   }
 
@@ -306,8 +306,9 @@ final class EntryEffects {
     try {
       return draft.form.read(stored, version);
     } catch (RuntimeException | Error unfit) { // of the class, too
-      throw new Unavailable(home.code() + " cannot take " + entry(draft, key) + ": " + unfit.getMessage() + "; run the "
-          + "class that has stored it, or raise @StateVersion and convert it with upgradeWith(). It is unchanged");
+      throw new Unavailable(home.actorClass() + " cannot take " + entry(draft, key) + ": " + unfit.getMessage()
+          + "; run the class that has stored it, or raise @StateVersion and convert it with upgradeWith(). It is "
+          + "unchanged");
     }
   }
 
@@ -355,7 +356,7 @@ final class EntryEffects {
   /** After {@link #settle}, on the actor's loop. */
   synchronized List<ActorFact> facts() {
     List<ActorFact> facts = new ArrayList<>();
-    Set<String> names = new HashSet<>(isDeleted ? Set.of() : home.object().data().entries().keySet());
+    Set<String> names = new HashSet<>(isDeleted ? Set.of() : home.data().entries().keySet());
     drafts.values().forEach(draft -> {
       draft.addFacts(facts, version, home::newToken);
       names.remove(draft.name);

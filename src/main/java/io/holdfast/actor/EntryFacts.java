@@ -75,7 +75,7 @@ final class EntryFacts {
     for (Object fact : packed == null || packed.facts() == null ? new Object[0] : packed.facts()) {
       if (StateNumbers.begins((byte[]) fact, COUNTED)) {
         found = found.isEmpty() ? new ArrayList<>() : found;
-        found.add((EntriesCounted) ActorObject.STORED.facts().decode((byte[]) fact));
+        found.add((EntriesCounted) FactObject.STORED.facts().decode((byte[]) fact));
       }
     }
     return found;
@@ -107,7 +107,7 @@ final class EntryFacts {
 
   /** An {@link EntriesWritten} as its codec writes it. The values are JSON already. */
   private static byte[] encode(Space space, long version, List<Map.Entry<byte[], byte[]>> entries) {
-    String empty = new String(ActorObject.STORED.facts().encode(new EntriesWritten(space.number(), version, List.of(),
+    String empty = new String(FactObject.STORED.facts().encode(new EntriesWritten(space.number(), version, List.of(),
         List.of())), StandardCharsets.UTF_8);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes(empty.substring(0, empty.lastIndexOf(']', empty.length() - 2)).getBytes(StandardCharsets.UTF_8));

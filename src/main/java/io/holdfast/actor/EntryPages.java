@@ -8,6 +8,7 @@ import io.holdfast.actor.StateCalls.EntryRead;
 import io.holdfast.actor.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.value.IntValue;
@@ -32,7 +33,8 @@ final class EntryPages {
    * @param state of the actor, as of the call
    * @throws HoldfastException if the question is wrong
    */
-  static Future<Value> read(ActorTable table, String actor, NumberedState state, EntryRead asked) {
+  static Future<Value> read(EntryStore store, Function<Throwable, Unavailable> unreadable, String actor,
+      NumberedState state, EntryRead asked) {
     if (asked.limit() < 1 || asked.limit() > LONGEST) {
       throw new BadArguments("a page has 1 to " + LONGEST + " entries, not " + asked.limit());
     }
@@ -41,10 +43,10 @@ final class EntryPages {
       throw new BadArguments("the keys of the entries '" + asked.name() + "' are numbers, so they have no prefix");
     }
     Future<Found> found = counted == null ? Future.succeededFuture(Found.NOTHING)
-        : table.file().entries().scan(new Space(state.incarnation(), counted.space()),
+        : store.scan(new Space(state.incarnation(), counted.space()),
             new Asked(range(asked, key -> key(key, actor, counted, asked.ofOperation())), asked.reverse(),
                 asked.limit(), PAGE_BYTES), List.of());
-    return found.recover(e -> Future.failedFuture(e instanceof HoldfastException ? e : table.unreadable(e)))
+    return found.recover(e -> Future.failedFuture(e instanceof HoldfastException ? e : unreadable.apply(e)))
         .map(page -> JavaValues.toValue(new EntryPage(page.entries().stream().map(EntryBytes::shown).toList(),
             page.hasMore() ? Optional.of(EntryBytes.keyOf(page.lastKey())) : Optional.empty())));
   }

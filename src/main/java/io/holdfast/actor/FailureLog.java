@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
  * 10, 100, 1,000 and so on, and if the latest line is a minute old. Thread-safe.
  */
 final class FailureLog {
-  private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
+  /** Users have this name in their logging configurations, so it does not follow the class. */
+  static final String LOGGER = "io.holdfast.actor.ActorObject";
+
+  private static final Logger log = LoggerFactory.getLogger(LOGGER);
   private static final int MOST_KINDS = 1_000;
   private static final long QUIET_MS = 60_000;
   private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(?:at|File) .*");

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
+import io.holdfast.model.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,28 @@ final class FullOutbox {
   }
 
   /**
-   * @param message the call of the operation, if it is a message; else null
+   * @param call of the operation; null for none
    * @param hasRoom whether the operation's messages would have room beside so many
    */
-  static HoldfastException error(String actor, ActorData data, MessageRelay relay, Call message,
+  static void requireRoom(OutboxOwner actor, ActorData data, Outboxes outboxes, Call call, Predicate<Load> hasRoom) {
+    Load all = new Load(data.outbox().size(), data.outboxBytes());
+    if (hasRoom.test(all)) {
+      return;
+    } else if (!(call instanceof Attempt own && own.from == actor && hasTooManyOutcomes(actor.name, data))) {
+      throw error(actor.name, data, outboxes.messages, call, hasRoom);
+    } else if (!hasRoom.test(all.minus(data.outboxByTarget().get(actor.name)))) { // results wait for this operation
+      throw new TooLarge("the outbox of '" + actor.name + "' is full, at " + Effects.OUTBOX_LIMIT + ", and its results "
+          + "wait for this call, which had no effect. Make fewer requests and tasks at a time, or smaller ones");
+    }
+  }
+
+  /** Results may be much larger than their requests. The others wait until these continuations have run. */
+  static boolean hasTooManyOutcomes(String actor, ActorData data) {
+    return data.outboxBytes() > Effects.MOST_OUTBOX_BYTES && data.outcomes().outboxBytes() > 0
+        && data.outboxByTarget().getOrDefault(actor, Load.NONE).bytes() > Effects.MOST_OUTBOX_BYTES;
+  }
+
+  private static HoldfastException error(String actor, ActorData data, MessageRelay relay, Call call,
       Predicate<Load> hasRoom) {
     String target = data.outbox().iterator().next().call().object();
     List<String> chain = new ArrayList<>(List.of(target));
@@ -39,18 +58,12 @@ final class FullOutbox {
     int back = chain.indexOf(actor);
     String what = "the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ": its earliest message waits "
         + "for '" + String.join("', which waits for '", back < 0 ? chain : chain.subList(0, back + 1)) + "'. ";
-    boolean isOwn = message instanceof Attempt attempt && attempt.senderName().equals(actor);
-    boolean isInCycle = back == 0 && isOwn || back > 0 && message != null;
+    boolean isOwn = call instanceof Attempt attempt && attempt.senderName().equals(actor);
+    boolean isInCycle = back == 0 && isOwn || back > 0 && call != null && call.sender() instanceof Sender.Outbox;
     return isInCycle && !hasRoom.test(stuck(actor, target, data, relay))
         ? new TooLarge(what + "So it would never have room, and the call had no effect. Keep the backlog in a queue, "
             + "and send fewer messages at a time")
         : new Unavailable(what + "The call had no effect; try again later");
-  }
-
-  /** The rest of the outbox waits until this operation has run. */
-  static HoldfastException forEver(String actor) {
-    return new TooLarge("the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ", and its results wait "
-        + "for this call, which had no effect. Make fewer requests and tasks at a time, or smaller ones");
   }
 
   /** The messages whose targets wait for this actor. All others may yet leave, and make room. */

@@ -55,7 +55,7 @@ final class Instances {
   }
 
   /** The instance for the next operation. Throws what the factory throws. */
-  Actor<?> next(ActorClass code, ActorObject owner, String operation) {
+  Actor<?> next(JavaActorClass code, ActorScope owner, String operation) {
     boolean mayShare = !hasWaited && !owner.strictness().isStrict() && (latest == made || !hasHiddenReference);
     hasWaited = false;
     isShared = false;
@@ -67,7 +67,7 @@ final class Instances {
     }
     forget();
     Actor<?> fresh = code.newInstance();
-    fresh.belongTo(owner);
+    ActorAccess.belongTo(fresh, owner);
     fields = new InstanceFields(fresh, code::newInstance, owner.strictness());
     made = fresh;
     latest = fresh;
@@ -76,7 +76,7 @@ final class Instances {
   }
 
   private Actor<?> continueInCopy(String operation) {
-    latest = copy(latest);
+    latest = ActorAccess.copy(latest, REFERENCES);
     late.continueIn(latest, operation);
     return latest;
   }
@@ -97,22 +97,6 @@ final class Instances {
     } catch (IllegalAccessException | LinkageError unknown) {
       return true;
     }
-  }
-
-  /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */
-  private static Actor<?> copy(Actor<?> instance) {
-    Actor<?> copy = instance.shallowCopy();
-    Field[] all = instance.declaredEntries().isEmpty() ? null : REFERENCES.get(instance.getClass());
-    try {
-      for (int i = 0; all != null && i < all.length; i++) {
-        if (all[i].get(copy) instanceof Entries<?, ?> entries && entries.owner == instance) {
-          all[i].set(copy, new Entries<>(copy, entries.name));
-        }
-      }
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the field was made accessible", e);
-    }
-    return copy;
   }
 
   /** Of the latest instance. */
@@ -168,7 +152,7 @@ final class Instances {
   }
 
   /** Whether code of this instance belongs to the latest operation. Callable from any thread. */
-  boolean isCurrent(Actor<?> instance) {
+  boolean isCurrent(Object instance) {
     if (instance == latest || instance != made) {
       return instance == latest;
     }

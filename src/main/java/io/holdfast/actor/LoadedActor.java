@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.Activation.Cause;
 import io.holdfast.actor.ActorFact.MessageSent;
 import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
@@ -12,7 +13,6 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallData;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.CallMeter;
-import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectEnvironment;
@@ -33,32 +33,31 @@ import java.util.function.BooleanSupplier;
  * An actor while it is in use. It is to the actor's {@link ObjectRuntime} what a verticle is to that of another object,
  * but shares the event loop of its {@link ActorShard}. Everything here runs on that loop.
  */
-final class LoadedActor implements ObjectEnvironment {
+final class LoadedActor implements ActorSite {
   final ActorCell cell;
   final ObjectRuntime runtime;
   long usedMs;
   private final ActorTable table;
   private final Loop loop;
-  private final ActorClass code; // null if no class of its type is deployed
-  private final ActorDeployment.OnLoop deployment; // null without a class in this JVM, and in a test kit
+  private final ActorClass actorClass;
   private final String key;
-  private final ActorObject object = new ActorObject();
+  private final ActorObject object = new ActorObject(this);
   private final CallMeter meter;
-  private List<MessageRelay.Message> unreleased; // sent in the present task; null for none
+  private ActorCode code;
+  private List<Pending> unreleased; // sent in the present task; null for none
 
   /** @param earlier no answer leaves before this is durable */
-  LoadedActor(ActorCell cell, ActorClass code, Future<Void> earlier) {
+  LoadedActor(ActorCell cell, ActorClass actorClass, Future<Void> earlier) {
     this.cell = cell;
-    this.code = code;
+    this.actorClass = actorClass;
     table = cell.shard.table();
     loop = cell.shard.loop();
-    deployment = code == null ? null : code.on(loop);
     key = ActorNames.key(cell.name);
-    meter = code == null ? CallMeter.NONE : table.host().meter(code.type());
-    object.runsIn(this);
+    meter = actorClass == null ? CallMeter.NONE : table.host().meter(actorClass.type());
+    renewCode();
     object.keepsEntriesIn(table.file().entries(), cell.incarnation);
-    runtime = new ObjectRuntime(cell.name, cell.incarnation, code == null ? ActorObject.STORED : code.type(),
-        ActorTable.NO_OPTIONS, object, this);
+    runtime = new ObjectRuntime(cell.name, cell.incarnation, actorClass == null ? FactObject.STORED : actorClass.type(),
+        FactObject.NO_OPTIONS, object, this);
     if (cell.idle != null) {
       StoredActor.unpack(cell.idle, runtime);
     }
@@ -67,28 +66,29 @@ final class LoadedActor implements ObjectEnvironment {
     runtime.begin();
   }
 
-  String name() {
-    return cell.name;
-  }
-
-  String key() {
-    return key;
-  }
-
   /** Null if no class of its type is deployed. */
-  ActorClass code() {
+  ActorCode code() {
     return code;
+  }
+
+  void renewCode() {
+    code = actorClass == null ? null : actorClass.codeFor(this);
   }
 
   ActorObject object() {
     return object;
   }
 
-  /** As {@link ActorDeployment.OnLoop#awaits}. */
-  void awaits(int more) {
-    if (deployment != null) {
-      deployment.awaits(more);
-    }
+  Outboxes outboxes() {
+    return table.outboxes();
+  }
+
+  StallWatch stalls() {
+    return cell.shard.stalls();
+  }
+
+  long stateNumber() {
+    return StateNumbers.number(runtime, data());
   }
 
   /** Whether it does something that would be lost if it were unloaded. */
@@ -137,16 +137,16 @@ final class LoadedActor implements ObjectEnvironment {
       unreleased = new ArrayList<>(2);
       run(this::release); // the turn is over then
     }
-    MessageRelay.Message message = table.relay().add(cell, unnumbered, expected, trace);
+    Pending message = table.outboxes().add(cell, unnumbered, expected, trace);
     unreleased.add(message);
-    return new MessageSent(message.fact.number(), unnumbered.call(), unnumbered.toActor());
+    return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
   }
 
   private void release() {
-    List<MessageRelay.Message> sent = unreleased;
+    List<Pending> sent = unreleased;
     unreleased = null;
     if (runtime.whyEnded() == null) {
-      runtime.lastKept().onSuccess(durable -> table.relay().release(sent));
+      runtime.lastKept().onSuccess(durable -> table.outboxes().release(sent));
     }
   }
 
@@ -154,7 +154,7 @@ final class LoadedActor implements ObjectEnvironment {
     cell.count(object.summary());
     cell.shard.planReminder(cell);
     cell.shard.reads().changed(cell.name);
-    journal().skipNumbers(StateNumbers.sum(this));
+    journal().skipNumbers(StateNumbers.sum(runtime, data()));
   }
 
   void failed(String what) {
@@ -166,27 +166,74 @@ final class LoadedActor implements ObjectEnvironment {
     table.failureLog().warn(cell.counts.type + " " + kind, sentence, stack);
   }
 
-  /** The error for code that has outlived its operation. Callable from any thread. */
-  IllegalStateException late() {
+  // ---------------------------------------------------------------- ActorSite
+
+  @Override
+  public String name() {
+    return cell.name;
+  }
+
+  @Override
+  public String key() {
+    return key;
+  }
+
+  @Override
+  public long incarnation() {
+    return cell.incarnation;
+  }
+
+  @Override
+  public ActorClass actorClass() {
+    return actorClass;
+  }
+
+  @Override
+  public ActorClasses classes() {
+    return table.classes();
+  }
+
+  @Override
+  public ActorHost host() {
+    return table.host();
+  }
+
+  @Override
+  public ActorData data() {
+    return object.data();
+  }
+
+  @Override
+  public EntryStore entries() {
+    return table.file().entries();
+  }
+
+  @Override
+  public Unavailable unreadable(Throwable why) {
+    return table.unreadable(why);
+  }
+
+  @Override
+  public IllegalStateException late() {
     IllegalStateException late = new IllegalStateException("no operation of '" + name() + "' runs that this code "
         + "belongs to; use the state, messages and reminders before the Future of the operation completes");
     warn("late", late.getMessage(), Refusal.stackOf(Failures.of(late))); // a callback's error reaches no caller
     return late;
   }
 
-  // ---------------------------------------------------------------- other objects
-
-  /** As {@link ActorTable#requireClassOf}. */
-  String requireClassOf(String actor, boolean waits) {
-    return table.requireClassOf(actor, waits);
+  /** A handler of a refusal runs only once, so its message waits for a class that is missing. */
+  @Override
+  public String requireClassOf(String actor, Cause cause) {
+    return cause == Cause.REFUSAL ? actor : table.requireClassOf(actor, cause.isTriedAgain());
   }
 
-  Future<Value> ask(CallData question, OperationContext operation) {
-    return inOperation(table.ask(question), operation);
+  @Override
+  public Future<Value> ask(CallData question) {
+    return table.ask(question);
   }
 
-  /** Completes later, on the loop, in the name of the operation. So its further calls are known as its own. */
-  <T> Future<T> inOperation(Future<T> awaited, OperationContext operation) {
+  @Override
+  public <T> Future<T> inOperation(Future<T> awaited, OperationContext operation) {
     Promise<T> answer = Promise.promise();
     awaited.onComplete(done -> run(() -> {
       Runnable leave = operation.enter();
@@ -202,7 +249,7 @@ final class LoadedActor implements ObjectEnvironment {
   // ---------------------------------------------------------------- ObjectEnvironment
 
   @Override
-  public Clock clock() {
+  public Loop clock() {
     return loop;
   }
 
@@ -238,7 +285,7 @@ final class LoadedActor implements ObjectEnvironment {
 
   @Override
   public ContextInternal codeContext() {
-    return deployment == null ? loop.context() : deployment.context;
+    return code == null ? loop.context() : code.context();
   }
 
   @Override
@@ -269,7 +316,7 @@ final class LoadedActor implements ObjectEnvironment {
   @Override
   public Future<Void> drop() {
     // Until then, the next leader may send them again, so their targets have to remember them.
-    runtime.lastKept().onSuccess(durable -> table.relay().forget(cell, object.data().outbox()));
+    runtime.lastKept().onSuccess(durable -> table.outboxes().forget(cell, object.data().outbox()));
     EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file().entries());
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();

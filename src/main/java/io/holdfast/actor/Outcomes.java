@@ -90,8 +90,7 @@ final class Outcomes {
 
   /** Why the result cannot go to its continuation; null if it can. @param expected null for a plain message */
   static HoldfastException refusalOfResult(OutcomeExpected expected, MessageSent message, Value result) {
-    boolean isWanted = expected != null && !expected.dropped()
-        && expected.then().filter(Continuation::takesOutcome).isPresent();
+    boolean isWanted = expected != null && !expected.dropped() && expected.wantsResult();
     String why = isWanted ? RequestResults.whyUnfit(result) : null;
     return why == null ? null
         : new TooLarge(message.call().object() + "." + message.call().op() + " has run, but its result " + why);
@@ -104,7 +103,7 @@ final class Outcomes {
    * @param error null if there is a result
    */
   List<ActorFact> end(String actor, long number, Value result, HoldfastException error) {
-    ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorObject::shown));
+    ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorFact::shown));
     OutcomeExpected one = of(number);
     Continuation next = one == null || one.dropped() ? null : (error == null ? one.then() : one.orElse()).orElse(null);
     if (next == null) {

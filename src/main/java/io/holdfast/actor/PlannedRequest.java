@@ -21,13 +21,13 @@ public final class PlannedRequest<R> {
   private final Outgoing outgoing;
   private final TypeModel own;
   private final Type result;
-  private final Supplier<Effects> effects; // throws unless the operation may have an effect now
+  private final Supplier<OperationScope> scope; // throws unless the operation may have an effect now
 
-  PlannedRequest(Outgoing outgoing, TypeModel own, Type result, Supplier<Effects> effects) {
+  PlannedRequest(Outgoing outgoing, TypeModel own, Type result, Supplier<OperationScope> scope) {
     this.outgoing = outgoing;
     this.own = own;
     this.result = result;
-    this.effects = effects;
+    this.scope = scope;
   }
 
   /**
@@ -36,30 +36,30 @@ public final class PlannedRequest<R> {
    * @param <T> the interface of the actor that makes the request
    */
   public <T> PlannedRequest<R> then(BiConsumer<T, ? super R> continuation) {
-    open().then(Continuations.of(effects.get().recording(), own, result, continuation));
+    open().then(Continuations.of(scope.get().recording, own, result, continuation));
     return this;
   }
 
   /** The same for an operation that does not take the result. */
   public <T> PlannedRequest<R> then(Consumer<T> continuation) {
-    open().then(Continuations.of(effects.get().recording(), own, continuation));
+    open().then(Continuations.of(scope.get().recording, own, continuation));
     return this;
   }
 
   /** The operation that gets the error. Without one, the error goes to {@link Actor#refused}. */
   public <T> PlannedRequest<R> orElse(BiConsumer<T, HoldfastException> continuation) {
-    open().orElse(Continuations.of(effects.get().recording(), own, HoldfastException.class, continuation));
+    open().orElse(Continuations.of(scope.get().recording, own, HoldfastException.class, continuation));
     return this;
   }
 
   /** The same for an operation that does not take the error. */
   public <T> PlannedRequest<R> orElse(Consumer<T> continuation) {
-    open().orElse(Continuations.of(effects.get().recording(), own, continuation));
+    open().orElse(Continuations.of(scope.get().recording, own, continuation));
     return this;
   }
 
   Outgoing open() {
-    effects.get();
+    scope.get();
     return outgoing;
   }
 }

@@ -25,20 +25,25 @@ import java.util.regex.Pattern;
  */
 record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, boolean repeats, String error,
     String stack) {
+  /** The operation of a {@link #notice}. No actor can send a name like this. */
+  static final String NOTICE = "$refused";
+  /** What log lines call the handler of a refusal. */
+  static final String HANDLER = "refused";
+
   /** The frames from here on are the host's, and the same in every stack. */
   private static final Pattern OF_HOST = Pattern.compile(
       "(?m)^\\s+at \\S*io\\.holdfast\\.(?:model\\.OperationModel\\.run|"
-      + "actor\\.ActorObject\\.tell)\\(.*\\R?(?:\\s+at .*\\R?)*");
+      + "actor\\.ActorAccess\\.refused)\\(.*\\R?(?:\\s+at .*\\R?)*");
   private static final int REPLY = 3; // the place of the error among the arguments of a notice
 
   static Refusal of(MessageSent message, HoldfastException why) {
-    return new Refusal(message.call(), message.toActor(), Optional.empty(), false, ActorObject.shown(why),
+    return new Refusal(message.call(), message.toActor(), Optional.empty(), false, ActorFact.shown(why),
         stackOf(why));
   }
 
   static Refusal of(String actor, ReminderSet due, HoldfastException why) {
     return new Refusal(new ObjectCall(actor, due.op(), due.args()), true, Optional.of(due.name()), due.everyMs() > 0,
-        ActorObject.shown(why), stackOf(why));
+        ActorFact.shown(why), stackOf(why));
   }
 
   static String stackOf(HoldfastException error) {
@@ -48,7 +53,7 @@ record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, bool
   /** The same after {@code refused} has thrown something else than it was given. */
   Refusal then(HoldfastException thrown) {
     return new Refusal(call, toActor, reminder, repeats,
-        error + ". Then its refused() failed: " + ActorObject.shown(thrown), (stack + "\n" + stackOf(thrown)).strip());
+        error + ". Then its refused() failed: " + ActorFact.shown(thrown), (stack + "\n" + stackOf(thrown)).strip());
   }
 
   /** A reminder that fails again and again is kept once, with a count. */
@@ -72,12 +77,12 @@ record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, bool
    * @param expected null unless it is about a request or a task
    */
   MessageSent notice(String actor, HoldfastException why, OutcomeExpected expected) {
-    Function<Value, MessageSent> with = args -> new MessageSent(0, ObjectCall.of(actor, WorkerTurn.REFUSED,
+    Function<Value, MessageSent> with = args -> new MessageSent(0, ObjectCall.of(actor, NOTICE,
         call.object(), call.op(), args, ActorReply.of(why),
         new Rest(toActor, reminder, repeats, stack, Optional.ofNullable(expected))), false);
     try {
       MessageSent whole = with.apply(call.args());
-      ActorObject.STORED.facts().encode(whole);
+      FactObject.STORED.facts().encode(whole);
       return whole;
     } catch (RuntimeException nestedTooDeep) {
       return with.apply(Value.list());
@@ -104,7 +109,7 @@ record Refusal(ObjectCall call, boolean toActor, Optional<String> reminder, bool
     Rest rest = Rest.of(parts);
     Refusal first = new Refusal(new ObjectCall(JavaValues.toJava(parts.value(0), String.class),
         JavaValues.toJava(parts.value(1), String.class), parts.value(2)), rest.toActor, rest.reminder, rest.repeats,
-        ActorObject.shown(reply.code() + ": " + (reply.type().isEmpty() ? "" : reply.type() + ": ") + reply.message()),
+        ActorFact.shown(reply.code() + ": " + (reply.type().isEmpty() ? "" : reply.type() + ": ") + reply.message()),
         rest.stack);
     return raised.getMessage().equals(reply.message()) ? first : first.then(raised);
   }

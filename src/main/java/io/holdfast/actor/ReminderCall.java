@@ -1,20 +1,20 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.ReminderSet;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;
-import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.system.Backoff;
 
 /** The call of a reminder that is due. It needs no number: the reminder ends in the record of its operation. */
 final class ReminderCall extends PromisedCall {
   static final int ATTEMPTS = 5;
-  private static final long FIRST_PAUSE_MS = 1_000;
-  private static final long FIRST_WAIT_MS = 250;
+  private static final Backoff AFTER_FAILURE = new Backoff(1_000, ActorCounts.LONGEST_RETRY_MS);
+  private static final Backoff AFTER_WAIT = new Backoff(250, ActorCounts.LONGEST_RETRY_MS);
 
   /**
    * A reminder that is due, and is tried again. The next leader begins to count anew.
@@ -53,22 +53,16 @@ final class ReminderCall extends PromisedCall {
     return failures > 0;
   }
 
-  /** Not if an operator has ended it, if it kills workers, or if its next time comes first. */
-  boolean mayBeTriedAgainAfter(HoldfastException failure, long wallMs) {
-    boolean isHopeless = failure instanceof Failed failed && failed.remoteStack().isEmpty()
-        && (failed.type().equals(RunningOperation.ABORTED) || failed.type().equals(WorkerTurn.WORKERS_LOST));
-    return failures + 1 < ATTEMPTS && !isHopeless
-        && (due.everyMs() == 0 || wallMs + pauseMs(FIRST_PAUSE_MS, failures) < due.atMs() + due.everyMs());
+  /** Not if its next time comes first. */
+  boolean mayBeTriedAgain(long wallMs) {
+    return failures + 1 < ATTEMPTS
+        && (due.everyMs() == 0 || wallMs + AFTER_FAILURE.pauseMs(failures) < due.atMs() + due.everyMs());
   }
 
   /** After it has failed without a fact. */
   Retry retry(long nowMs) {
     HoldfastException error = (HoldfastException) answer().cause();
-    return threw ? new Retry(due, failures + 1, waits, nowMs + pauseMs(FIRST_PAUSE_MS, failures), error)
-        : new Retry(due, failures, waits + 1, nowMs + pauseMs(FIRST_WAIT_MS, waits), error);
-  }
-
-  private static long pauseMs(long firstMs, int before) {
-    return Math.min(firstMs << Math.min(before, Byte.SIZE), ActorShard.LONGEST_RETRY_MS);
+    return threw ? new Retry(due, failures + 1, waits, nowMs + AFTER_FAILURE.pauseMs(failures), error)
+        : new Retry(due, failures, waits + 1, nowMs + AFTER_WAIT.pauseMs(waits), error);
   }
 }

@@ -25,55 +25,74 @@ import java.util.stream.Stream;
 /** An operation of an actor that has begun. On the loop of that actor, unless a method says otherwise. */
 final class RunningOperation {
   /** The type of the error of a message or a reminder that was aborted. */
-  static final String ABORTED = "Aborted";
+  private static final String ABORTED = "Aborted";
   private static final int MOST_NAMED = 3;
   private static final OperationModel WHO = ObjectOperations.MODEL.operation("who");
 
   final LoadedActor home;
   final Call call;
   final long beganMs;
-  WorkerTurn inWorker; // null if the code is in the host
+  final Activation activation;
+  final ActorCode.CodeTurn turn;
+  private final Long limitMs; // null for none, and if the code keeps the time
   volatile boolean isLogged;
   volatile boolean isOver;
   private boolean isAborted; // guarded by this; while its loop was blocked
   private Promise<Object> outcome; // null until it is awaited
   private Clock.Timer limit;
 
-  RunningOperation(LoadedActor home, Call call) {
+  RunningOperation(LoadedActor home, Activation activation, ActorCode.CodeTurn turn) {
     this.home = home;
-    this.call = call;
+    this.activation = activation;
+    this.turn = turn;
+    call = activation.call();
     beganMs = home.clock().nowMs();
+    limitMs = home.code().keepsTime() ? null : home.actorClass().rules().timeLimitMs().orElse(null);
+  }
+
+  /** Runs the user's code until it returns. Meanwhile other threads can see that it has the loop. */
+  Future<?> run() {
+    home.stalls().onLoop = this;
+    try {
+      return turn.run();
+    } catch (Throwable failure) {
+      return Future.failedFuture(failure);
+    } finally {
+      home.stalls().onLoop = null;
+    }
   }
 
   /** @return as the Future of the code, unless the operation is ended before */
   Future<?> await(Future<?> ofCode) {
     outcome = Promise.promise();
     ofCode.onComplete(result -> outcome.tryComplete(result), outcome::tryFail);
-    if (inWorker == null) { // else the time counts from when a worker takes it, which only the pool knows
-      limit = home.code().timeLimitMs().map(ms -> home.clock().after(ms, () -> outcome.tryFail(tooLate(ms))))
-          .orElse(null);
-    }
-    home.cell.shard.stalls().add(this);
-    home.awaits(1);
+    limit = limitMs == null ? null : home.clock().after(limitMs, () -> outcome.tryFail(tooLate()));
+    home.stalls().add(this);
+    turn.awaited();
     return outcome.future();
   }
 
-  private Timeout tooLate(long limitMs) {
+  private Timeout tooLate() {
     return new Timeout(call + " took longer than " + limitMs + " ms, the time limit of its class, and had no effect; "
         + "make it faster, or raise the limit");
   }
 
   private HoldfastException aborted() {
     String why = call + " was aborted by an operator, and had no effect";
-    boolean isOfClient = !(call instanceof ReminderCall) && !(call.sender() instanceof Sender.Outbox);
-    return isOfClient ? new Cancelled(why) : new Failed(ABORTED, why); // or it is repeated
+    return activation.cause().isTriedAgain() ? new Failed(ABORTED, why) : new Cancelled(why); // or it is repeated
+  }
+
+  /** Whether it must not be tried again, because an operator has ended it, or because its code says so. */
+  boolean isHopeless(HoldfastException failure) {
+    return failure instanceof Failed failed
+        && (failed.remoteStack().isEmpty() && failed.type().equals(ABORTED) || turn.isHopeless(failed));
   }
 
   /** @return false if it has just finished */
   boolean abort() {
     boolean hasEnded = outcome != null && outcome.tryFail(aborted());
-    if (hasEnded && inWorker != null) {
-      inWorker.abandon();
+    if (hasEnded) {
+      turn.abandon();
     }
     return hasEnded;
   }
@@ -94,14 +113,12 @@ final class RunningOperation {
   synchronized HoldfastException end() {
     isOver = true;
     if (outcome != null) {
-      home.cell.shard.stalls().remove(this);
-      home.awaits(-1);
+      home.stalls().remove(this);
     }
     if (limit != null) {
       limit.stop();
     }
-    Long limitMs = inWorker == null ? home.code().timeLimitMs().orElse(null) : null;
-    return isAborted ? aborted() : limitMs != null && ageMs() > limitMs ? tooLate(limitMs) : null;
+    return isAborted ? aborted() : limitMs != null && ageMs() > limitMs ? tooLate() : null;
   }
 
   // ---------------------------------------------------------------- for the operator
@@ -113,7 +130,7 @@ final class RunningOperation {
 
   /** The operation with its worker. */
   String label() {
-    return call.operation() + (inWorker == null ? "" : inWorker.where());
+    return call.operation() + turn.where();
   }
 
   /** Answers {@code who} or {@code describe} on any thread, with what can be known while the loop is blocked. */
@@ -121,7 +138,7 @@ final class RunningOperation {
     String label = call.operation() + ", whose event loop is blocked";
     question.succeed(question.operation().equals(WHO.name()) ? WHO.resultValue(who(label, 1, Stream.empty()))
         : DictValue.of("name", home.name(), "type", home.cell.counts.type, "incarnation", home.cell.incarnation,
-            "options", ActorTable.NO_OPTIONS, "key", home.key(), "running", label, "running_ms", ageMs()));
+            "options", FactObject.NO_OPTIONS, "key", home.key(), "running", label, "running_ms", ageMs()));
   }
 
   /** @param queued the calls behind it */

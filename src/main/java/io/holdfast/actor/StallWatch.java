@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class StallWatch {
   /** A younger operation is simply at work. */
   static final long NOTABLE_MS = 1_000;
-  private static final Logger log = LoggerFactory.getLogger(ActorObject.class);
+  private static final Logger log = LoggerFactory.getLogger(FailureLog.LOGGER);
   /** Of each type, in the overview, and in the log at a time. */
   private static final int MOST_SHOWN = 3;
   private static final long NEVER = Long.MAX_VALUE;
@@ -66,7 +66,7 @@ final class StallWatch {
       long ageMs = operation.ageMs();
       if (ageMs < NOTABLE_MS) {
         break;
-      } else if (operation.inWorker != null && !operation.inWorker.looksTaken(ageMs)) {
+      } else if (!operation.turn.looksTaken(ageMs)) {
         continue; // the pool says that no worker takes it
       }
       String type = operation.home.cell.counts.type;

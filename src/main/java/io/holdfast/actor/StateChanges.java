@@ -4,14 +4,12 @@ import io.holdfast.actor.ActorFact.Deleted;
 import io.holdfast.actor.ActorFact.EntriesCounted;
 import io.holdfast.actor.ActorFact.MessageFailed;
 import io.holdfast.actor.ActorFact.MessageSent;
-import io.holdfast.actor.ActorFact.SortedStateSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.actor.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ChangesTo;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.StateModel;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -22,37 +20,34 @@ import java.util.stream.Stream;
 
 /** The messages of {@link ChangesTo}. They are plain ones, so hosts of version 0.3 keep and deliver them, too. */
 final class StateChanges {
-  /** The largest state has room in it, beside the names and the most changes of entries. */
-  static final int MOST_BYTES = StateModel.MOST_BYTES + EntryEffects.MOST_BYTES + 64 * EntryEffects.MOST_CHANGES;
   private static final String PUT = "put";
 
   private StateChanges() {
   }
 
   /** Null if the actor's changes go nowhere. */
-  static String queueOf(LoadedActor actor) {
-    return actor.code() == null ? null : actor.code().changesTo();
+  static String queueOf(ActorSite actor) {
+    return actor.actorClass() == null ? null : actor.actorClass().rules().changesTo().orElse(null);
   }
 
   /** @param state null after a deletion */
-  static ObjectCall call(LoadedActor actor, long number, StateSet state, Collection<EntriesCounted> entries,
+  static ObjectCall call(ActorSite actor, long number, StateSet state, Collection<EntriesCounted> entries,
       List<ChangedEntries> changed) {
     return new ObjectCall(queueOf(actor), PUT,
         Value.list(JavaValues.toValue(new NumberedState(0, number, state, entries, 0).shown(actor.name(), changed))));
   }
 
   /** The call that these facts will cause, without its number; null for none. */
-  static ObjectCall causedBy(List<ActorFact> facts, LoadedActor actor) {
+  static ObjectCall causedBy(List<ActorFact> facts, ActorSite actor) {
     if (queueOf(actor) == null) {
       return null;
     }
-    StateSet before = actor.object().data().state();
+    StateSet before = actor.data().state();
     StateSet after = before;
     for (ActorFact fact : facts) {
-      after = fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers()
-          : fact instanceof Deleted ? null : after;
+      after = StateSet.in(fact) != null ? StateSet.in(fact) : fact instanceof Deleted ? null : after;
     }
-    List<ChangedEntries> changed = EntryFacts.changedBy(facts, actor.object().data());
+    List<ChangedEntries> changed = EntryFacts.changedBy(facts, actor.data());
     return after == before && changed.isEmpty() ? null : call(actor, 0, after, List.of(), changed);
   }
 
@@ -63,18 +58,18 @@ final class StateChanges {
    * @param code null if no class is deployed
    */
   static boolean isOne(ObjectCall call, String actor, ActorClass code) {
-    return code != null && call.object().equals(code.changesTo()) && call.op().equals(PUT)
+    return code != null && call.object().equals(code.rules().changesTo().orElse(null)) && call.op().equals(PUT)
         && call.args() instanceof ListValue args && args.items().size() == 1
         && args.items().get(0) instanceof DictValue item && Value.of(actor).equals(item.get("actor"))
         && item.get("number") != null;
   }
 
   /** A drop takes the outbox with it, so the consumer would keep the actor for ever. */
-  static void requireMayDrop(LoadedActor actor) {
-    ActorData data = actor.object().data();
-    if (queueOf(actor) != null && actor.runtime.whyEnded() == null && (data.state() != null
+  static void requireMayDrop(ActorSite actor) {
+    ActorData data = actor.data();
+    if (queueOf(actor) != null && (data.state() != null
         || Stream.concat(data.outbox().stream().map(MessageSent::call), data.failed().stream().map(MessageFailed::call))
-            .anyMatch(call -> isOne(call, actor.name(), actor.code())))) {
+            .anyMatch(call -> isOne(call, actor.name(), actor.actorClass())))) {
       throw new BadArguments("'" + actor.name() + "' sends its changes to '" + queueOf(actor) + "', which would not "
           + "hear of a drop. Delete its state with 'holdfast state NAME --delete', and drop it when 'holdfast failed' "
           + "has no change of it that waits or has failed");

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.ActorNames;
+import io.holdfast.object.ObjectRuntime;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import java.nio.charset.StandardCharsets;
@@ -67,8 +68,16 @@ public final class StateNumbers {
   }
 
   /** The number that a state would have if the latest fact had set it. */
-  static long sum(LoadedActor actor) {
-    return actor.cell.incarnation + actor.runtime.factNumber() + actor.object().data().outbox().size();
+  static long sum(ObjectRuntime actor, ActorData data) {
+    return actor.incarnation() + actor.factNumber() + data.outbox().size();
+  }
+
+  /**
+   * Returns the number of a state that has just changed, and whose change is about to be sent. A log of version 0.3
+   * cannot hold a number. There it has to be the sum with that message, which is one fact and one item of the outbox.
+   */
+  static long ofChange(long sum, int protocol) {
+    return protocol >= ActorFact.PROTOCOL_OF_NUMBERS ? sum : sum + 2;
   }
 
   /** No state of an actor with so many facts has a higher number. */
@@ -78,22 +87,20 @@ public final class StateNumbers {
 
   /** For an import that raises an actor's sum: an encoded fact as it is, unless it holds the number of the state. */
   public static byte[] withNumber(byte[] fact, long number) {
-    return begins(fact, NUMBERED) ? ActorObject.STORED.facts().encode(new StateNumbered(number)) : fact;
+    return begins(fact, NUMBERED) ? FactObject.STORED.facts().encode(new StateNumbered(number)) : fact;
   }
 
   /** 0 if it has no state. */
-  static long number(LoadedActor actor) {
-    ActorData data = actor.object().data();
-    return data.state() == null ? 0 : data.numbered() != null ? data.numbered().number() : sum(actor);
+  static long number(ObjectRuntime actor, ActorData data) {
+    return data.state() == null ? 0 : data.numbered() != null ? data.numbered().number() : sum(actor, data);
   }
 
   /** @throws HoldfastException if the actor is broken */
-  static NumberedState read(LoadedActor actor) {
-    if (actor.runtime.whyEnded() != null) {
-      throw actor.runtime.whyEnded();
+  static NumberedState read(ObjectRuntime actor, ActorData data) {
+    if (actor.whyEnded() != null) {
+      throw actor.whyEnded();
     }
-    ActorData data = actor.object().data();
-    return new NumberedState(actor.cell.incarnation, number(actor), data.state(), data.entries().values(),
+    return new NumberedState(actor.incarnation(), number(actor, data), data.state(), data.entries().values(),
         data.stateBytes());
   }
 
@@ -111,7 +118,7 @@ public final class StateNumbers {
       if (begins(fact, STATE) || begins(fact, SORTED_STATE)) {
         state = fact;
       } else if (begins(fact, NUMBERED)) {
-        held = ((StateNumbered) ActorObject.STORED.facts().decode(fact)).number();
+        held = ((StateNumbered) FactObject.STORED.facts().decode(fact)).number();
       } else if (begins(fact, MESSAGE)) {
         sum++;
       }
@@ -119,7 +126,7 @@ public final class StateNumbers {
     if (state == null) {
       return NumberedState.NONE;
     }
-    Object fact = ActorObject.STORED.facts().decode(state);
+    Object fact = FactObject.STORED.facts().decode(state);
     return new NumberedState(packed.made().incarnation(), held != 0 ? held : sum,
         fact instanceof SortedStateSet sorted ? sorted.forWatchers() : (StateSet) fact, EntryFacts.countsIn(packed),
         state.length);

@@ -11,6 +11,8 @@ import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
+import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -103,9 +105,13 @@ final class StateReads {
       EntryRead asked = StateCalls.argument(call, EntryRead.class);
       ActorCell cell = table.cell(name);
       RunningOperation running = cell == null || cell.loaded == null ? null : cell.loaded.object().awaited();
-      WorkerTurn.requireOwnRead(running, call);
-      if (asked.ofOperation() && running != null && running.inWorker != null) {
-        return EntryPages.read(table, name, StateNumbers.read(cell.loaded), asked);
+      Value token = ((DictValue) call.arguments().value(0)).get(ActorTurn.TOKEN);
+      boolean isOwn = running != null && running.turn.readsWith(token);
+      if (token != null && !isOwn) { // it may have reached another leader, whose entries differ
+        throw new Unavailable("the operation that reads the entries of '" + name + "' has ended, or another host "
+            + "leads now; try again");
+      } else if (asked.ofOperation() && isOwn) {
+        return scan(name, StateNumbers.read(cell.loaded.runtime, cell.loaded.data()), asked);
       } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
         throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");
       }
@@ -116,10 +122,14 @@ final class StateReads {
   /** The page may have changes that were made while it was read. The second look waits until they are durable. */
   private Future<Value> page(String name, EntryRead asked, int tries) {
     Supplier<Future<NumberedState>> look = () -> ActorTable.on(shard, () -> find(name)).compose(state -> state);
-    return look.get().compose(before -> EntryPages.read(shard.table(), name, before, asked).compose(page ->
+    return look.get().compose(before -> scan(name, before, asked).compose(page ->
         look.get().compose(after -> !EntryPages.wereCleared(asked, before, after) ? Future.succeededFuture(page)
             : tries > 1 ? page(name, asked, tries - 1)
             : Future.failedFuture(new Unavailable("the entries are cleared faster than they are read; try again")))));
+  }
+
+  private Future<Value> scan(String name, NumberedState state, EntryRead asked) {
+    return EntryPages.read(shard.table().file().entries(), shard.table()::unreadable, name, state, asked);
   }
 
   private void keepDeadline(Reader reader) {
@@ -173,7 +183,7 @@ final class StateReads {
       return Future.succeededFuture(() -> packed == null ? NumberedState.NONE : StateNumbers.read(packed));
     }
     try {
-      NumberedState state = StateNumbers.read(cell.loaded);
+      NumberedState state = StateNumbers.read(cell.loaded.runtime, cell.loaded.data());
       Supplier<NumberedState> known = () -> state;
       return cell.loaded.runtime.lastKept().map(known);
     } catch (HoldfastException broken) {

@@ -80,7 +80,7 @@ public final class StateSearch {
     this.table = table;
     this.query = query;
     ActorClass code = table.classes().find(query.type);
-    StateOutline outline = code == null ? null : code.outline();
+    StateOutline outline = code == null ? null : code.rules().state().orElse(null);
     conditions = StateCondition.of(query.where, outline);
     mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
     last = query.after;

@@ -41,7 +41,7 @@ public final class StoredActor {
   private boolean hasMessages;
   private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
-  private ActorObject object;
+  private FactObject object;
 
   StoredActor(Made made) {
     this.made = made;
@@ -56,12 +56,12 @@ public final class StoredActor {
 
   /** The type under which the journal has all actors. */
   public static ObjectType type() {
-    return ActorObject.STORED;
+    return FactObject.STORED;
   }
 
   /** The record of an actor's creation. */
   static Made made(String name, long incarnation) {
-    return new Made(name, incarnation, ActorObject.STORED.name(), ActorTable.NO_OPTIONS);
+    return new Made(name, incarnation, FactObject.STORED.name(), FactObject.NO_OPTIONS);
   }
 
   String name() {
@@ -89,7 +89,7 @@ public final class StoredActor {
     if (hasMessages) {
       ActorData data = new ActorData();
       for (Object fact : packed.facts()) {
-        if (ActorObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
+        if (FactObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
           data.apply(own);
         }
       }
@@ -102,9 +102,9 @@ public final class StoredActor {
     if (whyBroken != null) {
       return;
     } else if (runtime == null) {
-      object = new ActorObject();
+      object = new FactObject();
       object.keepsEntriesIn(entries, made.incarnation());
-      runtime = new ObjectVerticle(made.object(), made.incarnation(), ActorObject.STORED, ActorTable.NO_OPTIONS, object,
+      runtime = new ObjectVerticle(made.object(), made.incarnation(), FactObject.STORED, FactObject.NO_OPTIONS, object,
           true, NO_HOST).runtime();
       if (packed != null) {
         unpack(packed, runtime);

@@ -3,7 +3,6 @@ package io.holdfast.actor;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.CallSpan;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.Origin;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
@@ -85,8 +84,7 @@ final class TaskClass extends TaskCode {
         run.tracedBy(new CallSpan(context, CallSpan.method(name, method.name()), run, System::nanoTime));
         run.enters(CallSpan.CallPhase.OBJECT);
       }
-      OperationContext around = new OperationContext(context,
-          Origin.of(run.senderName(), run.from.incarnation, 0, null), run.toString(), run);
+      OperationContext around = new OperationContext(context, run.originOfCalls(), run.toString(), run);
       Clock.Timer limit = run.loop().after(run.terms.timeoutMs(), run::tookTooLong);
       run.began();
       awaits(1);
@@ -149,7 +147,8 @@ final class TaskClass extends TaskCode {
     private void call(OperationContext around) {
       Future<?> result;
       Runnable leave = around.enter();
-      Runnable forget = run.attempt().enter(where == null ? null : ContextInternal.current());
+      Runnable forget = ActorAccess.enter(new TaskAttempt(run.id(), run.actor(), run.number),
+          where == null ? null : ContextInternal.current());
       try {
         Object returned = method.run(implementation, run.arguments());
         result = method.method().getReturnType() != Future.class ? Future.succeededFuture(returned)

@@ -1,12 +1,8 @@
 package io.holdfast.actor;
 
-import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.TaskUse;
-import io.holdfast.value.Value;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the operator is told of the tasks with one name that the actors of one type have made. Thread-safe. */
@@ -14,15 +10,9 @@ final class TaskCounts {
   final AtomicLong open = new AtomicLong();
   final AtomicLong running = new AtomicLong();
   final AtomicLong pausing = new AtomicLong();
-  private final Map<String, ObjectCall> calls = new ConcurrentHashMap<>();
   private long failedAttempts; // this and the rest: guarded by this
   private long errorMs;
   private String error;
-
-  /** Without arguments. All tasks of a method share it, because very many may wait. */
-  ObjectCall callOf(String name, String method) {
-    return calls.computeIfAbsent(method, first -> new ObjectCall(name, method, Value.none()));
-  }
 
   synchronized void failed(long nowMs, String what) {
     failedAttempts++;

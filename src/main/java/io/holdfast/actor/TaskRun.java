@@ -1,158 +1,88 @@
 package io.holdfast.actor;
 
-import io.holdfast.actor.ActorFact.AttemptFailed;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.CallData;
+import io.holdfast.model.Origin;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.object.Loop;
 import io.holdfast.value.Value;
-import io.holdfast.value.Weight;
 
-/**
- * An attempt whose message is a task. It goes to {@link TaskCode} in place of an object. It is answered on the loop of
- * its sender, by the first of the methods here that ends it.
- */
-final class TaskRun extends Attempt {
-  /** How it has ended. */
-  private enum End { NOT_RUN, FAILED, FINAL }
+/** An attempt of a task, as its {@link TaskCode} sees it. The first method that ends it counts. Runs on its loop. */
+abstract class TaskRun extends PromisedCall {
+  /** How an attempt has ended. */
+  sealed interface Completion {
+    record Done(Value result) implements Completion { }
 
-  final TaskCode code;
-  final OpenTask task;
+    record Threw(HoldfastException error, boolean isFinal) implements Completion { }
+
+    /** It has not run to its end, and does not count as an attempt. */
+    record Declined(HoldfastException reason) implements Completion { }
+  }
+
   final TaskTerms terms;
   /** 1 for the first attempt. */
   final int number;
-  private final TaskCounts counts;
-  private volatile End end = End.NOT_RUN;
-  private volatile boolean isRunning;
-  private volatile boolean isStored;
-  private volatile int resultBytes; // as its sender counts them
 
-  TaskRun(MessageRelay.Message sent, ActorCell from, TaskCode code) {
-    super(sent, from, 0, 0, null, PartitionLayout.UNDIVIDED);
-    this.code = code;
-    task = sent.task;
-    terms = sent.task.terms;
-    number = sent.task.failures + 1;
-    counts = sent.task.counts;
+  protected TaskRun(CallData call, TaskTerms terms, int number) {
+    super(call);
+    this.terms = terms;
+    this.number = number;
   }
 
-  Loop loop() {
-    return from.shard.loop();
+  /** That of its actor. */
+  abstract Loop loop();
+
+  abstract ActorHost host();
+
+  /** Its actor, as the origin of the calls that its code makes. */
+  abstract Origin originOfCalls();
+
+  /** Whether a continuation takes its result. */
+  abstract boolean wantsResult();
+
+  /** The process that ran it is lost. Returns how often that has happened to this task. */
+  abstract int countLoss();
+
+  /** Why it must not begin now; null if it may. */
+  abstract String whyNotNow();
+
+  abstract void began();
+
+  /** Answers this call, unless it is answered. */
+  protected abstract void end(Completion how);
+
+  final String actor() {
+    return originOfCalls().object();
   }
 
-  TaskAttempt attempt() {
-    return new TaskAttempt(terms.id(from.name), from.name, number);
+  final String id() {
+    return terms.id(actor());
   }
 
-  /** Why it must not begin now; null if it may. Results wait in the heap until their actor has stored them. */
-  String whyNotNow() {
-    return from.resultBytes <= Effects.MOST_OUTBOX_BYTES ? from.shard.table().journal().refusal(true)
-        : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";
-  }
-
-  // ---------------------------------------------------------------- what its code says, on its loop
-
-  void began() {
-    if (!isAnswered() && !isRunning) {
-      isRunning = true;
-      counts.running.incrementAndGet();
-    }
-  }
-
-  void returned(Value result) {
-    if (!isAnswered() && !isCancelled()) { // else the relay has let go of it
-      resultBytes = (int) Weight.of(result, Effects.MOST_CALL_BYTES);
-      from.countResult(resultBytes);
-    }
-    end(End.FINAL, result, null);
+  final void returned(Value result) {
+    end(new Completion.Done(result));
   }
 
   /** @param mayRetry false if the code says that another attempt would not help */
-  void threw(HoldfastException error, boolean mayRetry) {
-    if (!isAnswered()) {
-      counts.failed(loop().nowMs(), sentence(error));
-    }
-    end(mayRetry && number < terms.attempts() ? End.FAILED : End.FINAL, null, error);
+  final void threw(HoldfastException error, boolean mayRetry) {
+    end(new Completion.Threw(error, !mayRetry || number >= terms.attempts()));
   }
 
-  void tookTooLong() {
+  final void tookTooLong() {
     threw(new Unknown(this + " has not ended within " + terms.timeoutMs() + " ms, its time limit, and may still take "
         + "effect; check what it calls, or raise the limit"), true);
   }
 
   /** It waits for other code, and this is no attempt. @param why with what to do about it */
-  void cannotRun(String why) {
-    if (!isAnswered()) {
-      counts.waits(loop().nowMs(), "The task " + this + " of '" + from.name + "' waits: " + why);
-    }
-    end(End.NOT_RUN, null, new Unavailable(why));
+  final void cannotRun(String why) {
+    end(new Completion.Declined(new Unavailable(why)));
   }
 
   /** After {@link #cancel}, or because its code has been replaced. */
-  void stopped() {
-    end(End.NOT_RUN, null, new Cancelled(this + " was stopped"));
-  }
-
-  private void end(End how, Value result, HoldfastException error) {
-    if (isAnswered()) {
-      return;
-    } else if (isRunning) {
-      isRunning = false;
-      counts.running.decrementAndGet();
-    }
-    end = how;
-    if (error == null) {
-      succeed(result);
-    } else {
-      fail(error);
-    }
-  }
-
-  private String sentence(HoldfastException error) {
-    return "Attempt " + number + " of " + terms.attempts() + " of the task " + this + " of '" + from.name
-        + "' has failed: " + ActorObject.shown(error);
-  }
-
-  // ---------------------------------------------------------------- what the relay asks
-
-  /** Its task has left the outbox. */
-  void forgotten() {
-    from.countResult(-resultBytes);
-  }
-
-  boolean isRunning() {
-    return isRunning;
-  }
-
-  @Override
-  boolean hasNews() {
-    return end != End.NOT_RUN;
-  }
-
-  @Override
-  boolean isFinal() {
-    return end == End.FINAL;
-  }
-
-  /** Whether its sender has counted it as failed. */
-  boolean isStored() {
-    return isStored;
-  }
-
-  @Override
-  boolean tell(ActorObject sender) {
-    if (failure() != null) {
-      from.shard.table().failureLog().warn(from.counts.type + " task " + this, sentence(failure()),
-          Refusal.stackOf(failure()));
-    }
-    if (isFinal()) {
-      return super.tell(sender);
-    }
-    sender.attemptFailed(new AttemptFailed(message.number(), number, loop().wallMs(), terms.pauseMs(number),
-        ActorObject.shown(failure())));
-    isStored = true;
-    return false;
+  final void stopped() {
+    end(new Completion.Declined(new Cancelled(this + " was stopped")));
   }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.system.Backoff;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -43,7 +44,7 @@ record TaskTerms(long timeoutMs, int attempts, long firstPauseMs, long longestPa
    * The number of the task decides how much, so a test repeats exactly.
    */
   long pauseMs(int failures) {
-    long fullMs = (long) Math.min(longestPauseMs, Math.scalb((double) firstPauseMs, failures - 1));
-    return fullMs - new SplittableRandom(31 * firstNumber + failures).nextLong(fullMs / 4 + 1);
+    return new Backoff(firstPauseMs, longestPauseMs)
+        .shortenedMs(failures - 1, new SplittableRandom(31 * firstNumber + failures));
   }
 }

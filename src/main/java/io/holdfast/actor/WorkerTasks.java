@@ -6,15 +6,11 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallTarget;
-import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;
-import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.AttemptOfTask;
-import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Map;
@@ -43,35 +39,36 @@ final class WorkerTasks extends TaskCode {
 
   @Override
   protected void begin(TaskRun run, Runnable release) {
-    ActorTurn turn = new ActorTurn(type, ActorNames.key(run.senderName()), function, 0, DictValue.of(), Map.of(),
+    ActorTurn turn = new ActorTurn(type, ActorNames.key(run.actor()), function, 0, DictValue.of(), Map.of(),
         run.loop().wallMs(), Optional.empty(), Optional.of(run.terms.timeoutMs()), Optional.empty(),
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
-        Optional.of(new AttemptOfTask(run.attempt().id(), run.number, run.task.wantsResult)));
-    PromisedCall inPool = new PromisedCall(CallTarget.of(SharedPool.WORKERS), WorkerTurn.ACT.name(),
-        WorkerTurn.toAct(turn, run.arguments(), false), Caller.anonymous());
+        Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult())));
+    PromisedCall inPool = WorkerTurn.act(turn, run.arguments(), false, Call.NO_DEADLINE, null);
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
     run.answer().onComplete(ended -> {
       inPool.cancel();
       release.run();
     });
-    inPool.answer().map(answer -> (ActorOutcome<?>) WorkerTurn.ACT.resultObject(answer))
+    inPool.answer().map(WorkerTurn::outcomeIn)
         .onSuccess(outcome -> run.loop().run(() -> outcome.lacks().ifPresentOrElse(
             what -> run.cannotRun("no attached worker has " + what + "; start one that does"),
             () -> run.returned((Value) outcome.result()))))
         .onFailure(e -> run.loop().run(() -> failed(run, Call.errorOf(e))));
-    run.from.shard.table().host().deliver(inPool, false);
+    run.host().deliver(inPool, false);
   }
 
   private static void failed(TaskRun run, HoldfastException why) {
     if (run.isAnswered()) {
       return;
-    } else if (why instanceof Failed raised) {
+    }
+    int losses = why instanceof Unknown ? run.countLoss() : 0;
+    if (why instanceof Failed raised) {
       raised(run, raised);
     } else if (why instanceof TooLarge) {
       run.threw(why, false);
-    } else if (why instanceof Unknown && ++run.task.losses >= FIRST_COUNTED_LOSS) {
-      run.threw(new Unknown(run.task.losses + " workers were lost while they ran " + run + ", which may have taken "
+    } else if (losses >= FIRST_COUNTED_LOSS) {
+      run.threw(new Unknown(losses + " workers were lost while they ran " + run + ", which may have taken "
           + "effect; see the output of the workers for why they end"), true);
     } else { // its worker is lost, or the pool is full or moves to the next leader
       run.cannotRun(why.getMessage());

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.ActorFact.EntriesCounted;
+import io.holdfast.actor.ActorFact.OutcomeExpected;
 import io.holdfast.actor.ActorFact.ReminderSet;
 import io.holdfast.actor.ActorFact.StateSet;
 import io.holdfast.error.ErrorCode;
@@ -25,10 +26,11 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.RequestResults;
-import io.holdfast.model.Sender;
+import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
+import io.holdfast.system.Backoff;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.ActorPlan;
 import io.holdfast.types.pool.ActorEffects.NewEntries;
@@ -60,61 +62,66 @@ import java.util.stream.Collectors;
  * One operation of an actor whose code is in workers. The pool gives the state and the call to a worker, whose answer
  * becomes the {@link Effects}. Nothing has changed before these are committed, so any attempt may be repeated.
  */
-final class WorkerTurn {
-  /** The operation by which such an actor hears of a refusal. No actor can send a name like this. */
-  static final String REFUSED = "$refused";
-
+final class WorkerTurn implements ActorCode.CodeTurn {
   /** The type of the error, which has no stack, of a method that has lost too many workers. */
-  static final String WORKERS_LOST = "RuntimeError";
+  private static final String WORKERS_LOST = "RuntimeError";
   private static final TypeModel POOL = TypeModel.of(SharedPool.class);
-  static final OperationModel ACT = POOL.operation("act");
+  private static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
   private static final String OWN_ERROR = "holdfast.";
   /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
   private static final String LACKS_READER = "code that can read";
-  private static final long FIRST_PAUSE_MS = 20;
-  private static final long LONGEST_PAUSE_MS = 1_000;
+  private static final Backoff POOL_BACKOFF = new Backoff(20, 1_000);
 
-  private final LoadedActor home;
+  private final ActorSite home;
+  private final String type;
+  private final Activation activation;
   private final Call call;
-  private final String method;
   private final Effects effects;
-  private final Origin origin;
-  private final TraceContext trace; // null for none
-  private final boolean waitsForCode;
   private final Long entriesToken; // null if the actor has none
   private final Promise<Value> result = Promise.promise();
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
   private PromisedCall attempt; // this and the rest: on the loop of the actor
-  private long pauseMs = FIRST_PAUSE_MS;
+  private long pauses;
   private long nextLookMs;
   private boolean isGivenUp; // its caller does not wait any more
   private boolean isAbandoned;
 
-  /** @param waitsForCode whether arguments that no worker can read make it {@code Unavailable} */
-  WorkerTurn(LoadedActor home, Call call, String method, Effects effects, Origin origin, TraceContext trace,
-      boolean waitsForCode) {
-    this.waitsForCode = waitsForCode;
+  WorkerTurn(ActorSite home, Activation activation) {
     this.home = home;
-    this.call = call;
-    this.method = method;
-    this.effects = effects;
-    this.origin = origin;
-    this.trace = trace;
-    entriesToken = home.object().data().entries().isEmpty() ? null : home.newToken();
+    this.activation = activation;
+    type = home.actorClass().name();
+    call = activation.call();
+    effects = activation.effects();
+    entriesToken = home.data().entries().isEmpty() ? null : home.newToken();
   }
 
-  /** Completes on any thread. */
-  Future<Value> run() {
-    if (method.equals(REFUSED) && !(call instanceof Attempt)) {
+  @Override
+  public Future<?> run() {
+    if (activation.operation().name().equals(Refusal.NOTICE) && activation.cause() != Activation.Cause.REFUSAL) {
       throw new Denied("only the host calls " + call + "; call a method of the actor");
     }
     send();
     call.onCancel(() -> home.run(() -> giveUp(new Cancelled(call + " was cancelled, and had no effect"))));
     return result.future().recover(why -> isGivenUp ? untilWorkerIsDone().transform(done -> Future.failedFuture(why))
-        : Future.failedFuture(why));
+        : Future.failedFuture(why)).compose(effects::settle);
+  }
+
+  @Override
+  public List<ActorFact> facts(Object returned) {
+    return effects.facts();
+  }
+
+  @Override
+  public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
+    return List.of(refusal.notice(home.name(), error, expected));
+  }
+
+  @Override
+  public boolean isHopeless(Failed failure) {
+    return failure.remoteStack().isEmpty() && failure.type().equals(WORKERS_LOST);
   }
 
   /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */
@@ -140,8 +147,8 @@ final class WorkerTurn {
     })));
   }
 
-  /** Nobody waits for the method any more, not even its actor. */
-  void abandon() {
+  @Override
+  public void abandon() {
     isAbandoned = true;
     result.tryFail(new Cancelled(call + " was cancelled, and had no effect"));
     attempt.cancel();
@@ -149,13 +156,14 @@ final class WorkerTurn {
 
   private PromisedCall askForWorker(Value wait) {
     PromisedCall question = new PromisedCall(CallTarget.of(SharedPool.WORKERS), WORKER.name(),
-        Arguments.positional(Value.of(home.code().name()), Value.of(home.key()), wait), Caller.anonymous());
-    home.cell.shard.table().host().deliver(question, false);
+        Arguments.positional(Value.of(type), Value.of(home.key()), wait), Caller.anonymous());
+    home.host().deliver(question, false);
     return question;
   }
 
-  /** False if it waits for a worker. The pool is asked now and then, so the answer may be some seconds old. */
-  boolean looksTaken(long ageMs) {
+  /** The pool is asked now and then, so the answer may be some seconds old. */
+  @Override
+  public boolean looksTaken(long ageMs) {
     if (ageMs >= nextLookMs) {
       nextLookMs = ageMs + Math.min(ageMs, LONGEST_LOOK_PAUSE_MS);
       askForWorker(Value.of(0)).answer()
@@ -164,23 +172,24 @@ final class WorkerTurn {
     return !"".equals(worker);
   }
 
-  /** Follows the name of the operation. */
-  String where() {
+  @Override
+  public String where() {
     String known = worker;
     return known == null ? " at a worker" : known.isEmpty() ? ", which waits for a worker" : known;
   }
 
   private void send() {
     if (!result.future().isComplete()) {
-      attempt = new PromisedCall(new CallData(CallTarget.of(SharedPool.WORKERS), ACT.name(), arguments(),
-          Caller.anonymous(), call.deadlineMs(), null, origin));
+      // Only so many reminders run at a time, so one that waited would hold up those of other types.
+      attempt = act(turn(), call.arguments(), activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
+          activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
-      home.cell.shard.table().host().deliver(attempt, false);
+      home.host().deliver(attempt, false);
     }
   }
 
-  /** Those of the pool's {@code act}. */
-  static Arguments toAct(ActorTurn turn, Arguments given, boolean waits) {
+  /** The call of the pool that runs a turn. If it waits, then also for a worker that is not attached yet. */
+  static PromisedCall act(ActorTurn turn, Arguments given, boolean waits, long deadlineMs, Origin origin) {
     List<Value> args = new ArrayList<>();
     Map<Value, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < given.size(); i++) {
@@ -190,39 +199,34 @@ final class WorkerTurn {
         named.put(Value.of(given.name(i)), given.value(i));
       }
     }
-    return Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named), Value.of(waits));
+    return new PromisedCall(new CallData(CallTarget.of(SharedPool.WORKERS), ACT.name(),
+        Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named), Value.of(waits)),
+        Caller.anonymous(), deadlineMs, null, origin));
   }
 
-  private Arguments arguments() {
-    ActorData data = home.object().data();
+  static ActorOutcome<?> outcomeIn(Value answer) {
+    return (ActorOutcome<?>) ACT.resultObject(answer);
+  }
+
+  private ActorTurn turn() {
+    ActorData data = home.data();
     Map<String, Long> reminders = data.reminders().keySet().stream().map(effects::reminder).filter(Objects::nonNull)
         .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
-    ActorTurn turn = new ActorTurn(home.code().name(), home.key(), method, state.version(), state.state(), reminders,
-        home.clock().wallMs(), Optional.of(true).filter(yes -> waitsForCode), home.code().timeLimitMs(),
+    return new ActorTurn(type, home.key(), activation.operation().name(), state.version(), state.state(), reminders,
+        home.clock().wallMs(), Optional.of(true).filter(yes -> activation.waitsForCode()),
+        home.actorClass().rules().timeLimitMs(),
         Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
-        Optional.ofNullable(trace).map(TraceContext::headers), Optional.of(true), Optional.empty(),
+        Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
         Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
             stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys())))),
         Optional.ofNullable(entriesToken));
-    // Only so many reminders run at a time, so one that waited would hold up those of other types.
-    return toAct(turn, call.arguments(), !(call instanceof ReminderCall));
   }
 
-  /**
-   * A worker's read may reach another leader than the one that runs its operation, and the entries may differ there.
-   *
-   * @param running null if no operation of the actor runs here
-   * @throws Unavailable if a worker reads for another operation
-   */
-  static void requireOwnRead(RunningOperation running, Call read) {
-    Value token = ((DictValue) read.arguments().value(0)).get(ActorTurn.TOKEN);
-    Long own = running == null || running.inWorker == null ? null : running.inWorker.entriesToken;
-    if (token != null && (own == null || !token.equals(Value.of(own)))) {
-      throw new Unavailable("the operation that reads the entries of '" + read.target().name() + "' has ended, or "
-          + "another host leads now; try again");
-    }
+  @Override
+  public boolean readsWith(Value token) {
+    return token == null || entriesToken != null && token.equals(Value.of(entriesToken));
   }
 
   /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
@@ -237,24 +241,23 @@ final class WorkerTurn {
       result.tryFail(errorOf(raised));
     } else if (why instanceof Timeout || leftMs <= 0) {
       giveUp(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
-          + "'holdfast top' says if no worker offers the type " + home.code().name()));
+          + "'holdfast top' says if no worker offers the type " + type));
     } else if (why instanceof TooLarge || why instanceof BadArguments) {
       result.tryFail(why);
     } else { // the pool is full, or is moving to the next leader
-      home.clock().after(Math.min(pauseMs, leftMs), this::send);
-      pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+      home.clock().after(Math.min(POOL_BACKOFF.pauseMs(pauses++), leftMs), this::send);
     }
   }
 
   private void answered(Value answer) {
     try {
-      ActorOutcome<?> outcome = (ActorOutcome<?>) ACT.resultObject(answer);
+      ActorOutcome<?> outcome = outcomeIn(answer);
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
       home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
       }
-      outcome.warnings().ifPresent(all -> all.forEach(home.code().warnings()::add));
+      outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
       result.tryComplete((Value) outcome.result());
     } catch (RuntimeException refused) {
@@ -268,15 +271,15 @@ final class WorkerTurn {
       effects.mayUse(new EntryEffects(home, null, wanted.version(), false));
     }
     if (wanted.deleted()) {
-      effects.deleteStored();
+      effects.delete();
     }
     ofEntries.forEach(this::note);
-    wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state)));
+    wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state), SortedParts.NONE));
     wanted.cancelled().forEach(effects::cancelReminder);
     wanted.reminders().forEach(this::remind);
     List<Outgoing> sent = new ArrayList<>(messages.size());
     for (int i = 0; i < messages.size(); i++) {
-      if (wanted.toActors().get(i) && !method.equals(REFUSED)) {
+      if (wanted.toActors().get(i) && activation.cause() != Activation.Cause.REFUSAL) {
         requireOperation(messages.get(i));
       }
       sent.add(effects.send(messages.get(i), wanted.toActors().get(i)));
@@ -287,7 +290,7 @@ final class WorkerTurn {
 
   /** A worker of version 0.3 cannot decline entries that its class lacks, and could delete them unseen. */
   private List<NewEntries> changedEntries(ActorEffects wanted) {
-    for (EntriesCounted stored : home.object().data().entries().values()) {
+    for (EntriesCounted stored : home.data().entries().values()) {
       if (wanted.entries().isEmpty() && stored.version() >= wanted.version()) {
         throw new Unavailable(call + " had no effect: its worker does not know the entries '" + stored.name() + "'; "
             + "replace it with one whose class declares them");
@@ -323,8 +326,8 @@ final class WorkerTurn {
 
   /** Only one that workers have offered for this type: a worker's user must not reach the tasks of others. */
   private Outgoing task(NewTask task) {
-    String name = ActorRules.nameOfTasks(home.code().name(), task.function());
-    if (home.cell.shard.table().classes().tasks(name) == null) {
+    String name = ActorRules.nameOfTasks(type, task.function());
+    if (home.classes().tasks(name) == null) {
       throw new Unavailable(call + " had no effect: " + ActorClasses.missingTasks(name));
     }
     Outgoing outgoing = effects.task(new ObjectCall(name, WorkerTasks.RUN, task.args()),
@@ -339,8 +342,8 @@ final class WorkerTurn {
   }
 
   private void requireOwn(String what, String op) {
-    if (home.cell.shard.table().classes().lacks(home.code().name(), op)) {
-      throw new BadArguments(what + " calls a method of its actor, and " + home.code().name() + " has no '"
+    if (home.classes().lacks(type, op)) {
+      throw new BadArguments(what + " calls a method of its actor, and " + type + " has no '"
           + HoldfastException.shortened(op) + "'; check the name");
     }
   }
@@ -355,13 +358,12 @@ final class WorkerTurn {
 
   /** A message waits for a class that has its operation. With a misspelled name, that would be for ever. */
   private void requireOperation(ObjectCall message) {
-    boolean isTriedAgain = call instanceof ReminderCall || call.sender() instanceof Sender.Outbox;
     ActorNames.key(message.object());
-    String type = ActorNames.type(home.requireClassOf(message.object(), isTriedAgain));
-    if (home.cell.shard.table().classes().lacks(type, message.op())) {
+    String target = ActorNames.type(home.requireClassOf(message.object(), activation.cause()));
+    if (home.classes().lacks(target, message.op())) {
       String why = call + " had no effect: it sends '" + HoldfastException.shortened(message.op()) + "' to "
           + message.object() + ", whose class has no such method; check the name, or run the class that has it";
-      throw isTriedAgain ? new Unavailable(why) : new NoSuchOperation(why);
+      throw activation.cause().isTriedAgain() ? new Unavailable(why) : new NoSuchOperation(why);
     }
   }
 

@@ -22,6 +22,15 @@ public interface Loop extends Clock {
   /** Null in a test kit. */
   ContextInternal context();
 
+  /** The message of a failed assertion. A future would swallow its error, so the thread throws one, too. */
+  default String defect(String what) {
+    AssertionError error = new AssertionError(what);
+    run(() -> {
+      throw error;
+    });
+    return what;
+  }
+
   /** One for each event loop of a Vert.x instance. */
   static List<Loop> allOf(Vertx vertx, Time time) {
     VertxInternal internal = (VertxInternal) vertx;

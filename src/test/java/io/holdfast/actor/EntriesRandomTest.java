@@ -291,7 +291,7 @@ class EntriesRandomTest {
 
   private long bytesOf(int actor) {
     return await(life.table.withActor("script/" + actor, 0L,
-        loaded -> Future.succeededFuture(loaded.object().data().entryBytes()))).result();
+        loaded -> Future.succeededFuture(loaded.data().entryBytes()))).result();
   }
 
   private Future<Value> put(int actor, long from, long to) {

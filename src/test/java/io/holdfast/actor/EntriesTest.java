@@ -370,7 +370,7 @@ class EntriesTest {
 
   @Test
   void theFactsKeepTheirForm() {
-    FactCodec codec = ActorObject.STORED.facts();
+    FactCodec codec = FactObject.STORED.facts();
     Map.of(new EntriesCounted("seats", 7, false, 1, 2, 30), "[\"entries_counted\",{\"name\":\"seats\",\"space\":7,"
             + "\"text_keys\":false,\"version\":1,\"size\":2,\"bytes\":30}]",
         new EntriesWritten(7, 1, List.of(Value.of(4)), List.of(List.of(Value.of(5), Value.of("ana")))),

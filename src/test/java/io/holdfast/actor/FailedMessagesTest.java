@@ -75,7 +75,7 @@ class FailedMessagesTest extends Steps {
         new ActorFact.Traced("7", "00-a", "b=1"), """
         ["traced",{"id":"7","traceparent":"00-a","tracestate":"b=1"}]""",
         new FailureEnded(7), "[\"failure_ended\",{\"number\":7}]").forEach((fact, golden) -> {
-          FactCodec codec = ActorObject.STORED.facts();
+          FactCodec codec = FactObject.STORED.facts();
           assertThat(codec.encode(fact)).asString().isEqualTo(golden);
           assertThat(codec.decode(golden.getBytes(StandardCharsets.UTF_8))).isEqualTo(fact);
           assertThat(codec.isReadable(fact, 3)).isFalse();
@@ -252,7 +252,7 @@ class FailedMessagesTest extends Steps {
   @Test
   void aReminderThatAlwaysThrowsIsKeptOnceAndLoggedWithOneStack() {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    Logger log = (Logger) LoggerFactory.getLogger(ActorObject.class);
+    Logger log = (Logger) LoggerFactory.getLogger("io.holdfast.actor.ActorObject");
     String thread = Thread.currentThread().getName();
     lines.start();
     log.addAppender(lines);

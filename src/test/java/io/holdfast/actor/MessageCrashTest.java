@@ -178,7 +178,7 @@ class MessageCrashTest {
     Map<String, List<Integer>> taken = new TreeMap<>();
     log.stream().filter(StoredRecord.Turn.class::isInstance)
         .flatMap(turn -> ((StoredRecord.Turn) turn).facts().stream())
-        .map(ActorObject.STORED.facts()::decode).forEach(fact -> {
+        .map(FactObject.STORED.facts()::decode).forEach(fact -> {
           if (fact instanceof ActorFact.MessageSent sent && sent.call().object().equals("trace")) {
             List<Value> arguments = ((ListValue) sent.call().args()).items();
             taken.computeIfAbsent(((StringValue) arguments.get(0)).value(), first -> new ArrayList<>())
@@ -334,7 +334,7 @@ class MessageCrashTest {
     List<String> steps = new ArrayList<>();
     log.stream().filter(StoredRecord.Turn.class::isInstance).forEach(turn -> {
       ActorData data = new ActorData();
-      ((StoredRecord.Turn) turn).facts().stream().map(ActorObject.STORED.facts()::decode)
+      ((StoredRecord.Turn) turn).facts().stream().map(FactObject.STORED.facts()::decode)
           .filter(ActorFact.class::isInstance).forEach(fact -> data.apply((ActorFact) fact));
       data.outbox().stream().filter(sent -> sent.call().object().equals("jobs"))
           .forEach(sent -> steps.add(sent.call().args() + " " + TRACE.equals(data.traces().of(sent))));
@@ -391,10 +391,10 @@ class MessageCrashTest {
 
     life.table.call(new PromisedCall(CallTarget.of("sender/0"), "drop", Arguments.positional(List.of()),
         Caller.anonymous()));
-    assertThat(life.table.relay().hasMessagesFor("target/0")).isTrue();
+    assertThat(life.table.outboxes().messages.hasMessagesFor("target/0")).isTrue();
 
     settle();
-    assertThat(life.table.relay().hasMessagesFor("target/0")).isFalse();
+    assertThat(life.table.outboxes().messages.hasMessagesFor("target/0")).isFalse();
   }
 
   @Test

@@ -139,7 +139,7 @@ class StateCollectionsTest {
   @Test
   void theFactHasItsFormAndWatchersGetTheUsualOne() {
     SortedStateSet fact = new SortedStateSet(1, DictValue.of("a", DictValue.of()), List.of(1), List.of());
-    FactCodec codec = ActorObject.STORED.facts();
+    FactCodec codec = FactObject.STORED.facts();
     assertThat(codec.encode(fact)).asString()
         .isEqualTo("[\"sorted_state_set\",{\"version\":1,\"state\":{\"a\":{}},\"natural\":[1],\"compared\":[]}]");
     assertThat(codec.isReadable(fact, 3)).isFalse();

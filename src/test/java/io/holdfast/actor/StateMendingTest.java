@@ -131,7 +131,7 @@ class StateMendingTest {
     sales.classes.remove(sales);
     sales.classes.offered((DictValue) ValueJson.fromText("""
         {"sale": {"doc": "", "methods": {"pay": {"doc": "", "reads": false}}, "rules": {"handles_refusals": false,
-          "state": {"version": 1, "components": {"stage": [["PAID", 2]]}}}}}"""), 1, (type, why) -> {
+          "state": {"version": 1, "components": {"stage": [["PAID", 2]]}}}}}"""), 1, WorkerClass::new, (type, why) -> {
             throw new AssertionError(why);
           });
     sales.host.stub(SharedPool.WORKERS, call -> {

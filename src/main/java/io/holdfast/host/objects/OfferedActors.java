@@ -1,6 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.actor.ActorClasses;
+import io.holdfast.actor.WorkerClass;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.link.Message;
@@ -113,7 +114,7 @@ public final class OfferedActors {
   /** The next host of this Vert.x instance may have another journal. */
   void close() {
     if (hasRead) {
-      classes.offered(DictValue.of(), 0, (type, why) -> { });
+      classes.offered(DictValue.of(), 0, WorkerClass::new, (type, why) -> { });
     }
   }
 
@@ -135,7 +136,7 @@ public final class OfferedActors {
   private Future<Void> read() {
     return call(NAME, "copy").map(types -> {
       hasRead = true;
-      classes.offered((DictValue) types, MOST_TYPES, (type, why) ->
+      classes.offered((DictValue) types, MOST_TYPES, WorkerClass::new, (type, why) ->
           log.warn("the entry {} of '{}' is ignored: {}", HoldfastException.shortened(type.toString()), NAME, why));
       return null;
     });

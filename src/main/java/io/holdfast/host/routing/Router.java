@@ -3,6 +3,7 @@ package io.holdfast.host.routing;
 import io.holdfast.access.Principal;
 import io.holdfast.actor.ActorTable;
 import io.holdfast.actor.AskCall;
+import io.holdfast.actor.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -290,7 +291,7 @@ public final class Router implements Routes {
     String name = other.name();
     LocalObject entry = objects.entry(name);
     if (entry == null && actors.reserves(name)) {
-      return Future.failedFuture(ActorTable.takesNoBatch(name));
+      return Future.failedFuture(FactObject.refusalOfBatch(name));
     } else if (!Objects.equals(directory.layout().keyOf(name), directory.layout().keyOf(first.runtime().name()))) {
       return Future.failedFuture(new BadArguments("'" + first.runtime().name() + "' and '" + name + "' are not bound "
           + "to be in the same partition, so they cannot be in one batch; let both names begin with the same {tag}, or "

@@ -1,0 +1,73 @@
+package io.holdfast.actor;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * How {@code actor.java} reaches the members of an {@link Actor}. They cannot be public, because in a nested subclass
+ * they would hide the members of the classes around it.
+ */
+final class ActorAccess {
+  /** Null unless this thread runs a factory. */
+  static final ThreadLocal<Vertx> FOR_CONSTRUCTOR = new ThreadLocal<>();
+
+  private ActorAccess() {
+  }
+
+  static Actor<?> make(Supplier<Actor<?>> factory, Vertx vertx) {
+    FOR_CONSTRUCTOR.set(vertx);
+    try {
+      Actor<?> made = factory.get();
+      made.vertx = vertx; // the factory may have made it earlier
+      return made;
+    } finally {
+      FOR_CONSTRUCTOR.remove();
+    }
+  }
+
+  static void belongTo(Actor<?> actor, ActorScope scope) {
+    actor.belongTo(scope);
+  }
+
+  static Object initial(Actor<?> actor) {
+    return actor.initial();
+  }
+
+  static StateModel.Upgrade upgradeOf(Actor<?> actor) {
+    return actor::upgrade;
+  }
+
+  static void refused(Actor<?> actor, ObjectCall call, HoldfastException error) {
+    actor.refused(call, error);
+  }
+
+  static Map<String, ?> entriesOf(Actor<?> actor) {
+    return actor.declaredEntries();
+  }
+
+  static Runnable enter(TaskAttempt attempt, ContextInternal context) {
+    return attempt.enter(context);
+  }
+
+  /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */
+  static Actor<?> copy(Actor<?> instance, ClassValue<Field[]> references) {
+    Actor<?> copy = instance.shallowCopy();
+    Field[] all = instance.declaredEntries().isEmpty() ? null : references.get(instance.getClass());
+    try {
+      for (int i = 0; all != null && i < all.length; i++) {
+        if (all[i].get(copy) instanceof Entries<?, ?> entries && entries.owner == instance) {
+          all[i].set(copy, new Entries<>(copy, entries.name));
+        }
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the field was made accessible", e);
+    }
+    return copy;
+  }
+}
